@@ -1,7 +1,7 @@
 //! Watches whether a run's answer relies on new voters starting as learners. etcd makes them voters at once.
 
 use crate::raft::{Event, NodeSet};
-use crate::sim::{Cluster, Record, What};
+use crate::sim::{Cluster, Record, RecordKind};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NewVoters {
@@ -19,9 +19,11 @@ impl NewVoters {
     #[inline]
     pub fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         for record in records {
-            match record.what {
-                What::Node(Event::ChangeBegun { voters, learners }) => self.begin(cluster, voters, learners),
-                What::Node(Event::ConfigurationCommitted { configuration, .. }) => {
+            match record.kind {
+                RecordKind::Node(Event::ChangeBegun { voters, learners }) => {
+                    self.begin(cluster, voters, learners);
+                }
+                RecordKind::Node(Event::ConfigurationCommitted { configuration, .. }) => {
                     self.waiting = self.waiting.without(configuration.voters);
                 }
                 _ => {}

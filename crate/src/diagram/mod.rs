@@ -18,7 +18,7 @@ pub use spans::{Band, Span, State};
 pub use waits::Wait;
 
 use crate::raft::Micros;
-use crate::sim::{Address, Cluster, Handled, Outcome, Record, Watcher, What};
+use crate::sim::{Address, Cluster, Handled, Outcome, Record, RecordKind, Watcher};
 
 use arrows::Arrows;
 use density::Density;
@@ -151,15 +151,17 @@ impl Watcher for Diagram {
         self.now = cluster.now();
         self.arrows.pass(self.now);
         for record in records {
-            match record.what {
-                What::Ended { how, .. } => self.ended(record, how),
-                What::Handled { how: Handled::Delivered | Handled::Delayed, .. } => {
+            match record.kind {
+                RecordKind::Ended { how, .. } => self.ended(record, how),
+                RecordKind::Handled { how: Handled::Delivered | Handled::Delayed, .. } => {
                     let slot = record.message.and_then(|id| cluster.post().slot_of(id));
                     if let Some(envelope) = slot.and_then(|slot| cluster.post().envelope(slot)) {
                         self.arrows.arrives(envelope);
                     }
                 }
-                What::Link { .. } | What::CutOff { .. } | What::HealedAll => self.cuts.note(cluster),
+                RecordKind::Link { .. } | RecordKind::CutOff { .. } | RecordKind::HealedAll => {
+                    self.cuts.note(cluster);
+                }
                 _ => {}
             }
         }

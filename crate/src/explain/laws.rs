@@ -5,7 +5,7 @@
 
 use crate::raft::{Event, Lateness, Micros, NodeId, ReadWay, Rule};
 use crate::scenario::Defence;
-use crate::sim::{Cluster, Happened, Incident, Record, What};
+use crate::sim::{Cluster, Happened, Incident, Record, RecordKind};
 
 /// The rules that keep committed entries safe. The others are about progress, reads and sessions.
 const LOG_SAFETY: &[Rule] = &[
@@ -250,9 +250,9 @@ pub(super) fn is_in_force(rule: Rule, cluster: &Cluster) -> bool {
 #[must_use]
 #[doc(hidden)]
 pub fn deciding_rule(record: &Record, cluster: &Cluster) -> Option<Rule> {
-    match record.what {
+    match record.kind {
         // These events are related to their rule, but they also happen without it.
-        What::Node(
+        RecordKind::Node(
             Event::Installed { kept: 0, .. }
             | Event::Resigned { .. }
             | Event::TooLate {

@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::{Cluster, Exchange, GivenUp, Happened, Record, What};
+use crate::sim::{Cluster, Exchange, GivenUp, Happened, Record, RecordKind};
 
 use super::packed::time;
 
@@ -150,9 +150,9 @@ impl Cuts {
 fn of_record(record: Record) -> Option<FaultView> {
     let at = record.at.0 as f64;
     let replica = || record.subject.map(|subject| subject.to_string());
-    match record.what {
-        What::Crashed { .. } => Some(FaultView::Crash { at, replica: replica()? }),
-        What::Restarted { .. } => Some(FaultView::Restart { at, replica: replica()? }),
+    match record.kind {
+        RecordKind::Crashed { .. } => Some(FaultView::Crash { at, replica: replica()? }),
+        RecordKind::Restarted { .. } => Some(FaultView::Restart { at, replica: replica()? }),
         _ => None,
     }
 }

@@ -5,7 +5,7 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::raft::{Change, Event, Micros};
-use crate::sim::{Record, What, describe};
+use crate::sim::{Record, RecordKind, describe};
 
 use super::convert::shown;
 use super::look::LOOK_BACK;
@@ -55,18 +55,18 @@ impl Simulation {
     pub fn change_failure(&self, from: usize) -> Option<String> {
         let asked_at = self.trace.get(from).map_or(Micros::ZERO, |record| record.at);
 
-        let verdict = self.recent_records(from).find(|record| match record.what {
-            What::Node(
+        let verdict = self.recent_records(from).find(|record| match record.kind {
+            RecordKind::Node(
                 Event::ChangeBegun { .. } | Event::ChangeRefused { .. } | Event::ChangeGivenUp { .. },
             )
-            | What::NobodyLeads
-            | What::AskedWhileDown => true,
+            | RecordKind::NobodyLeads
+            | RecordKind::AskedWhileDown => true,
             // A leader that hands over also refuses the commands of clients with this event.
-            What::Node(Event::ProposalRefused { .. }) => record.at == asked_at,
+            RecordKind::Node(Event::ProposalRefused { .. }) => record.at == asked_at,
             _ => false,
         })?;
 
-        let has_begun = matches!(verdict.what, What::Node(Event::ChangeBegun { .. }));
+        let has_begun = matches!(verdict.kind, RecordKind::Node(Event::ChangeBegun { .. }));
         (!has_begun).then(|| describe(&verdict, self.cluster()))
     }
 }
@@ -76,8 +76,8 @@ impl Simulation {
     fn leaders_change(&self) -> Option<Change> {
         let leader = self.cluster().newest_leader().filter(|leader| leader.is_waiting_for_catch_up())?;
 
-        self.recent_records(0).find_map(|record| match record.what {
-            What::Node(Event::ChangeBegun { voters, learners })
+        self.recent_records(0).find_map(|record| match record.kind {
+            RecordKind::Node(Event::ChangeBegun { voters, learners })
                 if record.subject == Some(leader.id().into()) =>
             {
                 Some(Change::Configure { voters, learners })

@@ -1,7 +1,7 @@
 //! Records packed as numbers. `web/src/engine/protocol/protocol.ts` and `core.ts` describe the layout.
 
 use crate::raft::{Configuration, LogIndex, Micros, Node, NodeId, Role, Term};
-use crate::sim::{Envelope, Mark, Marked, Replica, Slot, Ticket};
+use crate::sim::{Envelope, Mark, MarkKind, Replica, Slot, Ticket};
 
 use super::hosts::Note;
 
@@ -112,8 +112,8 @@ pub(super) fn replica(
 /// Something that stands out in the run (`MARK`).
 pub(super) fn mark(mark: &Mark, elections: &[(Micros, Term)]) -> [f64; 4] {
     let so_far = &elections[..elections.partition_point(|&(at, _)| at <= mark.at)];
-    let term = so_far.last().filter(|_| mark.what == Marked::Election).map_or(0, |(_, term)| term.0);
-    [f64::from(mark.what as u8), mark.at.0 as f64, mark.until.0 as f64, term as f64]
+    let term = so_far.last().filter(|_| mark.kind == MarkKind::Election).map_or(0, |(_, term)| term.0);
+    [f64::from(mark.kind as u8), mark.at.0 as f64, mark.until.0 as f64, term as f64]
 }
 
 /// The sum of 1 for a learner, 2 for a voter and 4 for a voter of the outgoing configuration; 0 for a non-member.

@@ -21,8 +21,8 @@ use crate::explain::{Law, deciding_rule, has_cause, words};
 use crate::kv::Session;
 use crate::raft::{Configuration, Log, LogIndex, Node, NodeId, Pace, Payload, Rule};
 use crate::sim::{
-    ClientId, Cluster, ClusterAction, Envelope, Exchange, Noticed, Record, Replica, Reply, Topic, describe,
-    fields,
+    ClientId, Cluster, ClusterAction, Envelope, Exchange, NoticeKind, Record, Replica, Reply, Topic,
+    describe, fields,
 };
 
 use super::hosts;
@@ -78,7 +78,7 @@ pub struct ClientFaultView {
 
 impl ClientFaultView {
     fn of(record: &Record, cluster: &Cluster) -> Option<Self> {
-        let Noticed::Acted(action) = &cluster.notice(record)?.what else { return None };
+        let NoticeKind::Acted(action) = &cluster.notice(record)?.kind else { return None };
 
         let (client, request) = match **action {
             ClusterAction::Program(client, ..) => (client, None),
@@ -98,7 +98,7 @@ impl EventView {
             number,
             at: record.at.0 as f64,
             subject: record.subject.map_or_default(|subject| subject.to_string()),
-            kind: Topic::of(&record.what),
+            kind: Topic::of(&record.kind),
             text: describe(record, cluster),
             rule: rule.map(Rule::name),
             section: rule.map(Rule::section),

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use raft_playground::raft::{Micros, Node, NodeId, Role};
 use raft_playground::sim::{
-    Address, Cluster, MessageId, Outcome, Record, Replica, Run, Scenario, Watcher, What,
+    Address, Cluster, MessageId, Outcome, Record, RecordKind, Replica, Run, Scenario, Watcher,
 };
 
 use raft_playground::diagram::{Arrow, Diagram, LOST, SHADES, Span, State, Wanted, Window};
@@ -39,8 +39,8 @@ impl Watcher for Beside {
         let now = cluster.now();
         let in_flight: BTreeSet<MessageId> = cluster.post().in_flight().map(|envelope| envelope.id).collect();
         for id in self.in_flight.difference(&in_flight) {
-            let recorded = records.iter().find_map(|record| match record.what {
-                What::Ended { how, .. } if record.message == Some(*id) => Some(how),
+            let recorded = records.iter().find_map(|record| match record.kind {
+                RecordKind::Ended { how, .. } if record.message == Some(*id) => Some(how),
                 _ => None,
             });
             let seen = self.messages.get_mut(id).expect("it was sent");

@@ -3,7 +3,7 @@
 
 use raft_playground::check::{Checker, Invariant};
 use raft_playground::raft::{Event, Micros, NodeSet, Role, Rule, Rules};
-use raft_playground::sim::{Cluster, Record, Run, Scenario, Watcher, What};
+use raft_playground::sim::{Cluster, Record, RecordKind, Run, Scenario, Watcher};
 
 use super::trial::s;
 
@@ -21,7 +21,8 @@ struct Recorder {
 impl Watcher for Recorder {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
-        let event = |record: &Record| if let What::Node(event) = record.what { Some(event) } else { None };
+        let event =
+            |record: &Record| if let RecordKind::Node(event) = record.kind { Some(event) } else { None };
         self.events.extend(records.iter().filter_map(event));
     }
 }

@@ -3,7 +3,7 @@
 use raft_playground::json::Json;
 use raft_playground::raft::{Event, Micros, NodeId};
 use raft_playground::scenario::{GraderVersion, Revision};
-use raft_playground::sim::{Run, Scenario, What};
+use raft_playground::sim::{RecordKind, Run, Scenario};
 use serde_json::{Value, json};
 
 use crate::played::{play, put};
@@ -102,7 +102,7 @@ fn a_far_follower_catches_up_after_one_snapshot() {
         let installs = played
             .records()
             .iter()
-            .filter(|record| matches!(record.what, What::Node(Event::Installed { .. })));
+            .filter(|record| matches!(record.kind, RecordKind::Node(Event::Installed { .. })));
         let applied = |replica: usize| played.cluster().replicas()[replica].applied().0;
         (installs.count(), applied(0) - applied(2))
     };
@@ -215,7 +215,7 @@ fn a_restart_does_not_record_the_whole_log_again_from_revision_6_on() {
     ];
     let records = |revision| {
         let played = play(&with_sessions(revision, &actions), 2_000);
-        played.records().iter().filter(|record| matches!(record.what, What::InSession { .. })).count()
+        played.records().iter().filter(|record| matches!(record.kind, RecordKind::InSession { .. })).count()
     };
     assert_eq!([5, 6].map(records), [4, 3]);
 }

@@ -3,7 +3,8 @@
 use raft_playground::raft::{Change, Event, LogIndex, Micros, NodeId, NodeSet, Pace, Role, Settings};
 use raft_playground::scenario::read_action;
 use raft_playground::sim::{
-    Action, ClientId, Cluster, Record, Replica, Reply, Run, Scenario, Target, Timed, Tuning, Watcher, What,
+    Action, ClientId, Cluster, Record, RecordKind, Replica, Reply, Run, Scenario, Target, Timed, Tuning,
+    Watcher,
 };
 
 use super::trial::{Trial, put, s};
@@ -387,8 +388,8 @@ struct SnapshotCounts {
 impl Watcher for SnapshotCounts {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
         for record in records {
-            self.sent += usize::from(matches!(record.what, What::Node(Event::SnapshotSent { .. })));
-            self.installed += usize::from(matches!(record.what, What::Node(Event::Installed { .. })));
+            self.sent += usize::from(matches!(record.kind, RecordKind::Node(Event::SnapshotSent { .. })));
+            self.installed += usize::from(matches!(record.kind, RecordKind::Node(Event::Installed { .. })));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The description of an event does not change later in the run.
 
 use raft_playground::raft::{Event, Micros};
-use raft_playground::sim::{Cluster, Record, Run, Scenario, Watcher, What, describe};
+use raft_playground::sim::{Cluster, Record, RecordKind, Run, Scenario, Watcher, describe};
 
 /// Every entry that was appended alone, with its description at that time.
 #[derive(Default)]
@@ -10,7 +10,7 @@ struct Appends(Vec<(Record, String)>);
 impl Watcher for Appends {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         let appends = records.iter().filter(
-            |record| matches!(record.what, What::Node(Event::Appended { first, last, .. }) if first == last),
+            |record| matches!(record.kind, RecordKind::Node(Event::Appended { first, last, .. }) if first == last),
         );
         self.0.extend(appends.map(|record| (*record, describe(record, cluster))));
     }
@@ -83,8 +83,8 @@ fn tells_all_by_the_same_words(text: &str) {
     while run.step() && run.cluster().now().0 < 6_000_000 {}
     let sentences: Vec<_> =
         run.watcher.0.iter().map(|(record, then)| (then, describe(record, run.cluster()))).collect();
-    let is_held = |record: &Record| match record.what {
-        What::Node(Event::Appended { last, term, .. }) => {
+    let is_held = |record: &Record| match record.kind {
+        RecordKind::Node(Event::Appended { last, term, .. }) => {
             run.cluster().replicas().iter().any(|replica| replica.log().term_at(last) == Some(term))
         }
         _ => true,
@@ -101,7 +101,7 @@ struct Changes(Vec<String>);
 
 impl Watcher for Changes {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
-        let changes = records.iter().filter(|record| matches!(record.what, What::Tuned { .. }));
+        let changes = records.iter().filter(|record| matches!(record.kind, RecordKind::Tuned { .. }));
         self.0.extend(changes.map(|record| describe(record, cluster)));
     }
 }

@@ -5,8 +5,8 @@ use raft_playground::check::Checker;
 use raft_playground::kv::Op;
 use raft_playground::raft::{Change, Event, Message, Micros, NodeId, NodeSet, ReadWay, Settings};
 use raft_playground::sim::{
-    Action, Asking, Body, ClientId, Cluster, Handling, NetworkSettings, Record, Scenario, Slot, Target,
-    Tuning, Watcher, What, Workload, describe,
+    Action, Asking, Body, ClientId, Cluster, Handling, NetworkSettings, Record, RecordKind, Scenario, Slot,
+    Target, Tuning, Watcher, Workload, describe,
 };
 
 use super::draws::Draws;
@@ -136,7 +136,7 @@ impl Schedule {
         self.inject(draws, to, message);
         assert_eq!(self.known(to), before);
         let records = self.cluster.records();
-        let ended = |record: &Record| matches!(record.what, What::Ended { .. });
+        let ended = |record: &Record| matches!(record.kind, RecordKind::Ended { .. });
         assert!(records.iter().any(|record| is_impossible(record) || ended(record)), "{records:?}");
     }
 
@@ -165,7 +165,7 @@ impl Schedule {
 }
 
 fn is_impossible(record: &Record) -> bool {
-    matches!(record.what, What::Node(Event::Impossible { .. }))
+    matches!(record.kind, RecordKind::Node(Event::Impossible { .. }))
 }
 
 fn someone(draws: &mut Draws<'_>, replicas: u8) -> NodeId {

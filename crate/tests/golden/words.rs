@@ -4,7 +4,7 @@ use raft_playground::raft::{
     Appended, Configuration, Entry, Event, LogIndex, Message, Micros, Node, NodeId, NodeSet, Pace, Payload,
     Persist, Received, Role, Term,
 };
-use raft_playground::sim::{Cluster, Record, Scenario, What, describe};
+use raft_playground::sim::{Cluster, Record, RecordKind, Scenario, describe};
 
 /// An event in the words of the page, with the rule that decided.
 pub(crate) fn event(node: &Node, event: Event) -> String {
@@ -14,8 +14,8 @@ pub(crate) fn event(node: &Node, event: Event) -> String {
     }
     // The words need a cluster only for the text of entries that are appended.
     let cluster = Cluster::new(&Scenario::default());
-    let (subject, what) = (Some(node.id().into()), What::Node(event));
-    let words = describe(&Record { at: Micros::ZERO, subject, what, message: None }, &cluster);
+    let (subject, kind) = (Some(node.id().into()), RecordKind::Node(event));
+    let words = describe(&Record { at: Micros::ZERO, subject, kind, message: None }, &cluster);
     event.rule().map_or(words.clone(), |rule| format!("{words} [{} {}]", rule.name(), rule.section()))
 }
 

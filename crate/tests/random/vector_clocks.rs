@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use raft_playground::raft::{Micros, Rules};
 use raft_playground::search::scenario;
 use raft_playground::sim::{
-    Cluster, Envelope, Form, Handled, Journal, MessageId, Record, Run, SHIVIZ_PATTERN, Scenario, Watcher,
-    What,
+    Cluster, Envelope, Form, Handled, Journal, MessageId, Record, RecordKind, Run, SHIVIZ_PATTERN, Scenario,
+    Watcher,
 };
 
 type Clock = BTreeMap<String, u64>;
@@ -62,7 +62,7 @@ impl Reader {
     /// One line per message, in order. A copy has no line, and gets its original's clock.
     fn takes_what_is_sent(&mut self, cluster: &Cluster, records: &[Record], events: &[Event]) {
         let duplicated =
-            |record: &&Record| matches!(record.what, What::Handled { how: Handled::Duplicated, .. });
+            |record: &&Record| matches!(record.kind, RecordKind::Handled { how: Handled::Duplicated, .. });
         let original = records.iter().find(duplicated).and_then(|record| record.message);
         let mut events = events.iter();
         for (_, envelope) in cluster.post().fresh() {
@@ -87,7 +87,7 @@ impl Watcher for Reader {
         journal.note(cluster, records);
         let log = journal.take();
         let mut events = events(&log).into_iter();
-        let ended = records.iter().any(|record| matches!(record.what, What::Ended { .. }));
+        let ended = records.iter().any(|record| matches!(record.kind, RecordKind::Ended { .. }));
         self.ended += usize::from(ended);
         if let Some(envelope) = expected.filter(|_| !ended) {
             let first = events.next().expect("what arrives is received");

@@ -14,7 +14,7 @@ use std::fs;
 use raft_playground::json::Json;
 use raft_playground::raft::{Event, Micros};
 use raft_playground::scenario::HostFault;
-use raft_playground::sim::{Cluster, Handled, Outcome, Record, Run, Scenario, Watcher, What};
+use raft_playground::sim::{Cluster, Handled, Outcome, Record, RecordKind, Run, Scenario, Watcher};
 
 const FOLDERS: [&str; 6] = [
     "scenarios",
@@ -68,16 +68,16 @@ fn every_scenario_matches_its_recorded_trace() {
 
 /// The records that actions caused in a run.
 #[derive(Default)]
-struct Recorder(Vec<What>);
+struct Recorder(Vec<RecordKind>);
 
 impl Watcher for Recorder {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
-        self.0.extend(records.iter().map(|record| record.what));
+        self.0.extend(records.iter().map(|record| record.kind));
     }
 }
 
 impl Recorder {
-    fn has(&self, wanted: impl Fn(&What) -> bool) -> bool {
+    fn has(&self, wanted: impl Fn(&RecordKind) -> bool) -> bool {
         self.0.iter().any(wanted)
     }
 }
@@ -95,11 +95,12 @@ fn the_recorded_runs_cover_every_action_on_a_message() {
     for name in ["message-actions", "ties"] {
         let recorder = run(name).watcher;
         for wanted in [Handled::Delivered, Handled::Delayed, Handled::Duplicated] {
-            let found = recorder.has(|what| matches!(what, What::Handled { how, .. } if *how == wanted));
+            let found =
+                recorder.has(|kind| matches!(kind, RecordKind::Handled { how, .. } if *how == wanted));
             assert!(found, "no message of {name} is {wanted:?}");
         }
-        assert!(recorder.has(|what| matches!(what, What::MessageGone)), "no message of {name} is gone");
-        let dropped = |what: &What| matches!(what, What::Ended { how: Outcome::Dropped, .. });
+        assert!(recorder.has(|kind| matches!(kind, RecordKind::MessageGone)), "no message of {name} is gone");
+        let dropped = |kind: &RecordKind| matches!(kind, RecordKind::Ended { how: Outcome::Dropped, .. });
         assert!(recorder.has(dropped), "no message of {name} is dropped");
     }
 }
@@ -165,10 +166,10 @@ fn the_recorded_runs_cover_every_setting() {
 fn one_recorded_run_does_everything_with_snapshots_and_torn_writes() {
     let recorder = run("snapshots").watcher;
     for (name, found) in [
-        ("compacted", recorder.has(|what| matches!(what, What::Node(Event::Compacted { .. })))),
-        ("sent", recorder.has(|what| matches!(what, What::Node(Event::SnapshotSent { .. })))),
-        ("installed", recorder.has(|what| matches!(what, What::Node(Event::Installed { .. })))),
-        ("torn", recorder.has(|what| matches!(what, What::TornTailCut { .. }))),
+        ("compacted", recorder.has(|kind| matches!(kind, RecordKind::Node(Event::Compacted { .. })))),
+        ("sent", recorder.has(|kind| matches!(kind, RecordKind::Node(Event::SnapshotSent { .. })))),
+        ("installed", recorder.has(|kind| matches!(kind, RecordKind::Node(Event::Installed { .. })))),
+        ("torn", recorder.has(|kind| matches!(kind, RecordKind::TornTailCut { .. }))),
     ] {
         assert!(found, "nothing is {name}");
     }
@@ -178,6 +179,9 @@ fn one_recorded_run_does_everything_with_snapshots_and_torn_writes() {
 fn one_recorded_run_ends_when_its_packets_run_out() {
     let run = run("packets-run-out");
     assert!(run.cluster().is_over() && run.next_at() < Micros(6_000_000));
-    assert!(run.watcher.has(|what| matches!(what, What::Crashed { .. })));
-    assert!(!run.watcher.has(|what| matches!(what, What::Restarted { .. })), "that lies behind the end");
+    assert!(run.watcher.has(|kind| matches!(kind, RecordKind::Crashed { .. })));
+    assert!(
+        !run.watcher.has(|kind| matches!(kind, RecordKind::Restarted { .. })),
+        "that lies behind the end"
+    );
 }

@@ -8,7 +8,7 @@ use raft_playground::raft::{
     Assurance, Configuration, Event, LogIndex, Message, Node, NodeId, NodeSet, Role, Rules, Term, majority_of,
 };
 use raft_playground::sim::Happened;
-use raft_playground::sim::{Address, Body, Cluster, Envelope, Record, Replica, Trace, Watcher, What};
+use raft_playground::sim::{Address, Body, Cluster, Envelope, Record, RecordKind, Replica, Trace, Watcher};
 
 /// An answer has said that every leader after some term has an entry.
 #[derive(Clone, Copy)]
@@ -64,13 +64,13 @@ impl Refuter {
         }
     }
 
-    fn check_record(&mut self, node: &Node, what: What) {
+    fn check_record(&mut self, node: &Node, kind: RecordKind) {
         let id = node.id();
         let earlier = self.before.get(&id).map_or_else(|| node.configuration(), |&(_, earlier)| earlier);
         let is_majority = |these| earlier.is_quorum(these, NodeSet::default(), Rules::default());
 
-        match what {
-            What::Node(Event::BecameLeader { term, votes }) => {
+        match kind {
+            RecordKind::Node(Event::BecameLeader { term, votes }) => {
                 self.require(Law::MajorityNeeded, is_majority(votes));
 
                 let log = node.log();
@@ -81,7 +81,7 @@ impl Refuter {
                 };
                 self.require(Law::LeaderCompleteness, self.promises.iter().all(is_kept));
             }
-            What::Node(Event::Committed { index })
+            RecordKind::Node(Event::Committed { index })
                 if node.role() == Role::Leader && earlier == node.configuration() =>
             {
                 let has_it =
@@ -91,12 +91,12 @@ impl Refuter {
                     is_majority(earlier.all_voters().iter().filter(has_it).collect()),
                 );
             }
-            What::Restarted { .. } if node.invitation().is_none() => {
+            RecordKind::Restarted { .. } if node.invitation().is_none() => {
                 let keeps_term = self.votes.keys().all(|&(voter, term)| voter != id || term <= node.term());
                 let forgets_commit = node.commit_index() == node.log().snapshot_index();
                 self.require(Law::RestartKeeps, keeps_term && forgets_commit);
             }
-            What::Node(Event::ReadServed { sure: Assurance::Lease, .. }) => self.has_used_lease = true,
+            RecordKind::Node(Event::ReadServed { sure: Assurance::Lease, .. }) => self.has_used_lease = true,
             _ => {}
         }
     }
@@ -114,7 +114,7 @@ impl Refuter {
         }
 
         if let Message::AppendEntries { previous_index, entries, .. } = message {
-            if records.iter().any(|record| matches!(record.what, What::Node(Event::Truncated { .. }))) {
+            if records.iter().any(|record| matches!(record.kind, RecordKind::Node(Event::Truncated { .. }))) {
                 let end = previous_index.0 + entries.len() as u64;
                 self.require(Law::LeadersLogWins, node.log().last_index().0 == end);
             }
@@ -155,14 +155,15 @@ impl Watcher for Refuter {
         for record in records {
             self.trace.push(record);
             if let Some(node) = record.subject.and_then(node_at) {
-                self.check_record(node, record.what);
+                self.check_record(node, record.kind);
             }
         }
 
         let stops_message = |record: &Record| {
             matches!(
-                record.what,
-                What::Ended { .. } | What::Node(Event::AppendRefused { .. } | Event::Impossible { .. })
+                record.kind,
+                RecordKind::Ended { .. }
+                    | RecordKind::Node(Event::AppendRefused { .. } | Event::Impossible { .. })
             )
         };
         if let Some(Envelope { to, body: Body::Raft(message), .. }) = self.arriving.take()

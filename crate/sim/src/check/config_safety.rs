@@ -6,7 +6,7 @@
 //! checked.
 
 use crate::raft::{Configuration, Entry, Event, LogIndex, Node, NodeId, Payload, Rule};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look, Write};
@@ -31,12 +31,14 @@ impl Check for ConfigSafety {
 
     /// Keeps the list in step with truncated, replaced and reloaded logs.
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
         let in_logs = &mut ledgers.configurations;
-        match *what {
-            What::Node(Event::Truncated { from, .. }) => in_logs.forget(look.node, from),
+        match *kind {
+            RecordKind::Node(Event::Truncated { from, .. }) => in_logs.forget(look.node, from),
             // A restart loses entries that were not durable, and may bring back entries that they had overwritten.
-            What::Restarted { .. } | What::Node(Event::Installed { .. }) => in_logs.read_again(look),
+            RecordKind::Restarted { .. } | RecordKind::Node(Event::Installed { .. }) => {
+                in_logs.read_again(look);
+            }
             _ => {}
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! ElectionSafety: at most one leader per term (§5.2, Figure 3).
 
 use crate::raft::Event;
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::{Ledgers, Made};
 use super::{Check, CheckResult, Invariant, Look};
@@ -10,8 +10,8 @@ pub(super) struct ElectionSafety;
 
 impl Check for ElectionSafety {
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        let &What::Node(Event::BecameLeader { term, .. }) = what else { return Ok(()) };
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        let &RecordKind::Node(Event::BecameLeader { term, .. }) = kind else { return Ok(()) };
         // A new leader has not appended anything yet, so its log is still the one it was elected with.
         let last_index = look.seen.last;
         let last_term = look.replica.log().term_at(last_index).unwrap_or_default();

@@ -6,7 +6,7 @@
 use crate::chunks::Chunks;
 use crate::kv::{Effect, Sequence};
 use crate::raft::LogIndex;
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look};
@@ -48,9 +48,9 @@ impl Effects {
 impl Check for ExactlyOnce {
     /// A replica applies a session's command from the entry at `index`.
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        match *what {
-            What::InSession { effect: Effect::Done(session, sequence), index } => {
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        match *kind {
+            RecordKind::InSession { effect: Effect::Done(session, sequence), index } => {
                 at_effect(ledgers, look, session, sequence, index)
             }
             _ => Ok(()),

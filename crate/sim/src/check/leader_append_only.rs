@@ -1,7 +1,7 @@
 //! LeaderAppendOnly: a leader only appends to its log; it never overwrites or removes entries (§5.3, Figure 3).
 
 use crate::raft::{Event, LogIndex};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look};
@@ -11,8 +11,8 @@ pub(super) struct LeaderAppendOnly;
 impl Check for LeaderAppendOnly {
     /// A leader truncates its log.
     #[inline]
-    fn happened(_: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        let &What::Node(Event::Truncated { from, .. }) = what else { return Ok(()) };
+    fn happened(_: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        let &RecordKind::Node(Event::Truncated { from, .. }) = kind else { return Ok(()) };
         behind_the_last(look, from)
     }
 

@@ -7,7 +7,7 @@
 use std::ops::Bound::{Excluded, Unbounded};
 
 use crate::raft::{Event, LogIndex, NodeId, Term};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look};
@@ -16,8 +16,8 @@ pub(super) struct LeaderCompleteness;
 
 impl Check for LeaderCompleteness {
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        let &What::Node(Event::BecameLeader { term, .. }) = what else { return Ok(()) };
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        let &RecordKind::Node(Event::BecameLeader { term, .. }) = kind else { return Ok(()) };
         at_election(ledgers, look, term)
     }
 

@@ -42,7 +42,7 @@ mod vote_once;
 use std::fmt;
 
 use crate::raft::{Entry, Event, Log, LogIndex, Message, Micros, Node, NodeId, Pace, Progress, Term};
-use crate::sim::{Address, Body, Cluster, Record, Replica, Watcher, What};
+use crate::sim::{Address, Body, Cluster, Record, RecordKind, Replica, Watcher};
 
 use ledgers::Ledgers;
 use seen::Seen;
@@ -72,7 +72,7 @@ trait Check {
 
     /// Any other record about a replica.
     #[inline]
-    fn happened(_: &mut Ledgers, _: &Look<'_>, _: &What) -> CheckResult {
+    fn happened(_: &mut Ledgers, _: &Look<'_>, _: &RecordKind) -> CheckResult {
         Ok(())
     }
 
@@ -145,8 +145,8 @@ macro_rules! invariants {
                 $(broken.note($file::$name::committed(ledgers, look, index));)+
             }
 
-            fn happened(ledgers: &mut Ledgers, broken: &mut Broken, look: &Look<'_>, what: &What) {
-                $(broken.note($file::$name::happened(ledgers, look, what));)+
+            fn happened(ledgers: &mut Ledgers, broken: &mut Broken, look: &Look<'_>, kind: &RecordKind) {
+                $(broken.note($file::$name::happened(ledgers, look, kind));)+
             }
 
             #[inline]
@@ -347,17 +347,17 @@ impl Checker {
         }
         let mut look = Look { node, replica, seen: &mut seen[node.index()], cluster };
         for record in records {
-            match record.what {
-                What::Node(Event::Appended { first, last, .. }) => {
+            match record.kind {
+                RecordKind::Node(Event::Appended { first, last, .. }) => {
                     Self::appended(ledgers, broken, &look, first);
                     Self::look_at_entries(ledgers, broken, &look, (first, last));
                     look.seen.last = last;
                 }
-                What::Node(Event::Committed { index }) => {
+                RecordKind::Node(Event::Committed { index }) => {
                     Self::committed(ledgers, broken, &look, index);
                     look.seen.commit = index;
                 }
-                ref what => Self::look_at_the_rest(ledgers, broken, &mut look, what),
+                ref kind => Self::look_at_the_rest(ledgers, broken, &mut look, kind),
             }
         }
         for (_, envelope) in cluster.post().fresh() {
@@ -399,13 +399,13 @@ impl Checker {
 
     /// Kept out of line because most events have no such record.
     #[inline(never)]
-    fn look_at_the_rest(ledgers: &mut Ledgers, broken: &mut Broken, look: &mut Look<'_>, what: &What) {
-        Self::happened(ledgers, broken, look, what);
-        look.seen.happened(what);
-        if gives_entries_up(what) {
+    fn look_at_the_rest(ledgers: &mut Ledgers, broken: &mut Broken, look: &mut Look<'_>, kind: &RecordKind) {
+        Self::happened(ledgers, broken, look, kind);
+        look.seen.happened(kind);
+        if gives_entries_up(kind) {
             ledgers.forget_before(needed_from(look.cluster));
         }
-        if let What::Incident(incident) = what {
+        if let RecordKind::Incident(incident) = kind {
             Self::look_at_incident(ledgers, look, *incident);
         }
     }
@@ -421,8 +421,8 @@ impl Checker {
 }
 
 /// Whether the log was compacted or replaced by a snapshot.
-const fn gives_entries_up(what: &What) -> bool {
-    matches!(what, What::Node(Event::Compacted { .. } | Event::Installed { .. }))
+const fn gives_entries_up(kind: &RecordKind) -> bool {
+    matches!(kind, RecordKind::Node(Event::Compacted { .. } | Event::Installed { .. }))
 }
 
 /// The lowest index that a log, a disk, a backup or an in-flight message may still refer to. Replicas with an empty log don't

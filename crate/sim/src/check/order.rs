@@ -2,7 +2,7 @@
 //! term ≤ its sender's term (§5.1, §5.3, Figure 2).
 
 use crate::raft::{Event, LogIndex, Message, NodeId, Progress};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look};
@@ -12,8 +12,8 @@ pub(super) struct Order;
 impl Check for Order {
     /// Truncation is checked right away, because the same event may append other entries in place of the removed ones.
     #[inline]
-    fn happened(_: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        let &What::Node(Event::Truncated { from, .. }) = what else { return Ok(()) };
+    fn happened(_: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        let &RecordKind::Node(Event::Truncated { from, .. }) = kind else { return Ok(()) };
         let commit = look.seen.commit;
         if from > commit {
             return Ok(());

@@ -5,7 +5,7 @@
 
 use crate::kv::Command;
 use crate::raft::{Event, LogIndex, Payload};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look, Write};
@@ -38,29 +38,29 @@ impl Check for ReadFresh {
 
     /// For reads that bypass the log: notes what is committed when one is requested, and checks it when it is served.
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        match *what {
-            What::Node(Event::ReadAsked { read }) => {
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        match *kind {
+            RecordKind::Node(Event::ReadAsked { read }) => {
                 ledgers.reads.insert((look.node, read), ledgers.committed.last());
             }
-            What::Node(Event::ReadServed { read, index, .. }) => {
+            RecordKind::Node(Event::ReadServed { read, index, .. }) => {
                 let committed = ledgers.reads.remove(&(look.node, read)).unwrap_or_default();
                 return at_answer(look, index, committed);
             }
-            What::Node(Event::ReadDropped { read }) => {
+            RecordKind::Node(Event::ReadDropped { read }) => {
                 ledgers.reads.remove(&(look.node, read));
             }
             // A get whose entry is truncated or covered by a snapshot is never answered from that entry.
-            What::Node(Event::Truncated { from, .. }) => {
+            RecordKind::Node(Event::Truncated { from, .. }) => {
                 ledgers.logged_reads.retain(|&(node, index), _| node != look.node || index < from);
             }
-            What::Node(Event::Installed { index: last, kept, .. }) => {
+            RecordKind::Node(Event::Installed { index: last, kept, .. }) => {
                 let retained = last.next().0..=last.0 + kept;
                 ledgers
                     .logged_reads
                     .retain(|&(node, index), _| node != look.node || retained.contains(&index.0));
             }
-            What::Crashed { .. } => {
+            RecordKind::Crashed { .. } => {
                 ledgers.reads.retain(|&(node, _), _| node != look.node);
                 ledgers.logged_reads.retain(|&(node, _), _| node != look.node);
             }

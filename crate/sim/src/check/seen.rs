@@ -1,7 +1,7 @@
 //! The last known state of each replica, to compare with its state after the next event.
 
 use crate::raft::{Configuration, Event, LogIndex, NodeId, NodeSet, Progress, Term};
-use crate::sim::{Replica, What};
+use crate::sim::{RecordKind, Replica};
 
 /// The last known state of a replica. A crash resets all but the durable term.
 #[derive(Clone, Debug, Default)]
@@ -28,24 +28,24 @@ pub(super) struct Seen {
 
 impl Seen {
     /// Updates the state from a record. `Appended` and `Committed` records are handled by the caller.
-    pub(super) fn happened(&mut self, what: &What) {
-        match *what {
-            What::Node(Event::BecameLeader { .. }) => {
+    pub(super) fn happened(&mut self, kind: &RecordKind) {
+        match *kind {
+            RecordKind::Node(Event::BecameLeader { .. }) => {
                 self.leads = true;
                 self.matched = Default::default();
             }
-            What::Node(
+            RecordKind::Node(
                 Event::BecameFollower { .. }
                 | Event::BecameCandidate { .. }
                 | Event::LostQuorum { .. }
                 | Event::Resigned { .. },
             ) => self.leads = false,
-            What::Node(Event::Truncated { from, .. }) => self.last = from.previous(),
-            What::Node(Event::Installed { index, kept, .. }) => {
+            RecordKind::Node(Event::Truncated { from, .. }) => self.last = from.previous(),
+            RecordKind::Node(Event::Installed { index, kept, .. }) => {
                 self.commit = index;
                 self.last = LogIndex(index.0 + kept);
             }
-            What::Crashed { .. } => *self = Self { durable_term: self.durable_term, ..Self::default() },
+            RecordKind::Crashed { .. } => *self = Self { durable_term: self.durable_term, ..Self::default() },
             _ => {}
         }
     }

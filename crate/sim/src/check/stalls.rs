@@ -6,7 +6,7 @@
 use crate::kv::Op;
 use crate::raft::{Configuration, Event, LogIndex, Micros, NodeId, NodeSet};
 use crate::sim::cluster::incident::Happened;
-use crate::sim::{Address, Cluster, Record, What};
+use crate::sim::{Address, Cluster, Record, RecordKind};
 
 /// A time without a commit that neither crashes, pauses nor cuts explain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -132,41 +132,41 @@ fn read<'a>(
     };
     let (mut highest, mut configured, mut settled) = (LogIndex(0), LogIndex(0), LogIndex(0));
     let mut leader = None;
-    for record @ Record { at, subject, what, .. } in trace {
-        if let What::Tuned { change } = what
+    for record @ Record { at, subject, kind, .. } in trace {
+        if let RecordKind::Tuned { change } = kind
             && let Some([_, after]) = cluster.around_change(change)
         {
             changes.push((at, Change::LosesAll(after.network.loss >= 1.0)));
         }
-        if matches!(what, What::Notice(_)) {
+        if matches!(kind, RecordKind::Notice(_)) {
             changes.push((at, Change::Layout(at)));
         }
         let Some(Address::Replica(id)) = subject else { continue };
-        match what {
+        match kind {
             // A follower that catches up is no progress. A leader's commit is, even after entries were lost.
-            What::Node(Event::Committed { index }) if index > highest || leader == Some(id) => {
+            RecordKind::Node(Event::Committed { index }) if index > highest || leader == Some(id) => {
                 highest = highest.max(index);
                 end_quiet(at);
             }
-            What::Node(Event::BecameLeader { .. }) => leader = Some(id),
-            What::Node(Event::BecameFollower { .. }) => leader = leader.filter(|&leader| leader != id),
-            What::Crashed { .. } => {
+            RecordKind::Node(Event::BecameLeader { .. }) => leader = Some(id),
+            RecordKind::Node(Event::BecameFollower { .. }) => leader = leader.filter(|&leader| leader != id),
+            RecordKind::Crashed { .. } => {
                 leader = leader.filter(|&leader| leader != id);
                 changes.push((at, Change::Down(id)));
             }
-            What::Restarted { .. } => changes.push((at, Change::Up(id))),
-            What::Incident(_) => match cluster.incident(&record).map(|incident| incident.what) {
+            RecordKind::Restarted { .. } => changes.push((at, Change::Up(id))),
+            RecordKind::Incident(_) => match cluster.incident(&record).map(|incident| incident.what) {
                 Some(Happened::Paused) => changes.push((at, Change::Down(id))),
                 Some(Happened::Resumed { .. }) => changes.push((at, Change::Up(id))),
                 _ => {}
             },
-            What::Node(Event::Configured { index, configuration })
+            RecordKind::Node(Event::Configured { index, configuration })
                 if index > configured || leader == Some(id) =>
             {
                 configured = index;
                 changes.push((at, Change::Configured(configuration)));
             }
-            What::Node(Event::ConfigurationCommitted { index, configuration }) if index > settled => {
+            RecordKind::Node(Event::ConfigurationCommitted { index, configuration }) if index > settled => {
                 settled = index;
                 changes.push((at, Change::ConfigurationCommitted(configuration)));
             }

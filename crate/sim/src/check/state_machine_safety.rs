@@ -5,7 +5,7 @@
 
 use crate::kv::Digest;
 use crate::raft::{Entry, Event, LogIndex, Payload, Term};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::{Committed, Ledgers};
 use super::{Check, CheckResult, Invariant, Look};
@@ -14,10 +14,10 @@ pub(super) struct StateMachineSafety;
 
 impl Check for StateMachineSafety {
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        match *what {
-            What::Node(Event::Installed { index, term, .. }) => at_snapshot(ledgers, look, index, term),
-            What::Restarted { .. } => {
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        match *kind {
+            RecordKind::Node(Event::Installed { index, term, .. }) => at_snapshot(ledgers, look, index, term),
+            RecordKind::Restarted { .. } => {
                 let log = look.replica.log();
                 at_snapshot(ledgers, look, log.base(), log.term_at(log.base()).unwrap_or_default())
             }

@@ -4,7 +4,7 @@
 use crate::raft::{
     Appended, Entries, Event, LogIndex, Message, Micros, NodeId, NodeSet, Progress, Round, Term,
 };
-use crate::sim::{Address, Body, Cluster, Record, Run, Scenario, Watcher, What};
+use crate::sim::{Address, Body, Cluster, Record, RecordKind, Run, Scenario, Watcher};
 
 use super::Invariant::{
     self, CommitOwnTerm, CommittedOnQuorum, LeaderAppendOnly, LeaderCompleteness, Monotone, Order,
@@ -17,8 +17,12 @@ const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
 /// A harmless record, so that the checker looks at S1.
-const TOUCHED: Record =
-    Record { at: Micros::ZERO, subject: Some(Address::Replica(S1)), what: What::TimedOut, message: None };
+const TOUCHED: Record = Record {
+    at: Micros::ZERO,
+    subject: Some(Address::Replica(S1)),
+    kind: RecordKind::TimedOut,
+    message: None,
+};
 
 /// Three replicas on a 20 ms network, run for `millis`. `more` is the rest of the scenario as JSON.
 fn run(more: &str, millis: u64) -> Run<Checker> {
@@ -42,13 +46,13 @@ const STALE_TAIL: &str = r#""actions": [
 
 /// The violations after adding `event` to a correct run.
 fn added(run: &Run<Checker>, to: NodeId, event: Event) -> Vec<Violation> {
-    recorded(run, to, What::Node(event))
+    recorded(run, to, RecordKind::Node(event))
 }
 
-fn recorded(run: &Run<Checker>, to: NodeId, what: What) -> Vec<Violation> {
+fn recorded(run: &Run<Checker>, to: NodeId, kind: RecordKind) -> Vec<Violation> {
     let mut checker = run.watcher.clone();
     assert_eq!(checker.violation(), None, "the run itself breaks nothing");
-    let record = Record { at: run.cluster().now(), subject: Some(to.into()), what, message: None };
+    let record = Record { at: run.cluster().now(), subject: Some(to.into()), kind, message: None };
     checker.look_at(to, run.cluster(), &[record]);
     checker.violations().to_vec()
 }
@@ -100,14 +104,14 @@ fn a_leader_that_steps_down_on_its_own_may_truncate_afterwards() {
     // §5.3, LeaderAppendOnly: a leader also steps down through CheckQuorum, or when it is removed from the
     // configuration.
     let run = run(STALE_TAIL, 480);
-    let truncated = What::Node(Event::Truncated { from: LogIndex(3), last: LogIndex(3) });
+    let truncated = RecordKind::Node(Event::Truncated { from: LogIndex(3), last: LogIndex(3) });
     for end in [
         Event::LostQuorum { term: Term(1), answered: NodeSet::default() },
         Event::Resigned { index: LogIndex(1), term: Term(1) },
     ] {
         let mut checker = run.watcher.clone();
-        let record = |what| Record { what, ..TOUCHED };
-        checker.look_at(S1, run.cluster(), &[record(What::Node(end)), record(truncated)]);
+        let record = |kind| Record { kind, ..TOUCHED };
+        checker.look_at(S1, run.cluster(), &[record(RecordKind::Node(end)), record(truncated)]);
         assert_eq!(checker.violations(), [], "after {end:?}");
     }
 }
@@ -125,7 +129,7 @@ fn a_leader_whose_log_silently_gets_shorter_is_caught() {
 fn a_second_durable_vote_in_a_term_is_caught() {
     // §5.2, VoteOnce.
     let run = run(STALE_TAIL, 390);
-    let vote = |candidate| What::VoteDurable { term: Term(1), voted_for: Some(candidate) };
+    let vote = |candidate| RecordKind::VoteDurable { term: Term(1), voted_for: Some(candidate) };
     assert_eq!(names(&recorded(&run, S2, vote(S3))), [VoteOnce], "it voted for S1");
     assert_eq!(recorded(&run, S2, vote(S1)), []);
 }

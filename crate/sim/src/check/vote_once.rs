@@ -1,7 +1,7 @@
 //! VoteOnce: a replica votes for at most one candidate per term, even across crashes (§5.2, Figure 2).
 
 use crate::raft::{Message, NodeId, Term};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::ledgers::Ledgers;
 use super::{Check, CheckResult, Invariant, Look};
@@ -11,8 +11,8 @@ pub(super) struct VoteOnce;
 impl Check for VoteOnce {
     /// A vote became durable.
     #[inline]
-    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, what: &What) -> CheckResult {
-        let &What::VoteDurable { term, voted_for: Some(candidate) } = what else { return Ok(()) };
+    fn happened(ledgers: &mut Ledgers, look: &Look<'_>, kind: &RecordKind) -> CheckResult {
+        let &RecordKind::VoteDurable { term, voted_for: Some(candidate) } = kind else { return Ok(()) };
         at_vote(ledgers, look, term, candidate)
     }
 

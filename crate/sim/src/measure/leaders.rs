@@ -2,7 +2,7 @@
 
 use crate::chunks::Chunks;
 use crate::raft::{Event, Micros, NodeId, NodeSet, Role, Term};
-use crate::sim::{Address, Cluster, Record, Replica, What};
+use crate::sim::{Address, Cluster, Record, RecordKind, Replica};
 
 /// A time in which a replica was the newest leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,26 +114,26 @@ impl Leaders {
             None => return self.check_leader(cluster),
         };
 
-        match record.what {
-            What::Node(Event::HeardNoLeader { since }) => self.waiting_since[id.index()] = Some(since),
-            What::Node(Event::LearntLeader { .. }) => self.waiting_since[id.index()] = None,
-            What::Node(Event::BecameCandidate { .. }) => {
+        match record.kind {
+            RecordKind::Node(Event::HeardNoLeader { since }) => self.waiting_since[id.index()] = Some(since),
+            RecordKind::Node(Event::LearntLeader { .. }) => self.waiting_since[id.index()] = None,
+            RecordKind::Node(Event::BecameCandidate { .. }) => {
                 self.waiting_since[id.index()].get_or_insert(record.at);
                 self.elections += 1;
                 self.spurious_elections += u64::from(self.last_elected.is_some_and(|leader| leader != id));
             }
-            What::Node(Event::BecameLeader { term, .. }) => {
+            RecordKind::Node(Event::BecameLeader { term, .. }) => {
                 self.elect(cluster, id, term, record.at);
                 self.check_leader(cluster);
             }
-            What::Node(
+            RecordKind::Node(
                 Event::BecameFollower { was: Role::Leader, .. }
                 | Event::LostQuorum { .. }
                 | Event::Resigned { .. },
             ) => self.step_down(id, record.at),
-            What::Crashed { .. } => self.crash(id, record.at),
-            What::HeldUp { until } if self.is_newest(id) => self.block(record.at, until),
-            What::Incident(_) => self.check_leader(cluster),
+            RecordKind::Crashed { .. } => self.crash(id, record.at),
+            RecordKind::HeldUp { until } if self.is_newest(id) => self.block(record.at, until),
+            RecordKind::Incident(_) => self.check_leader(cluster),
             _ => {}
         }
     }

@@ -1,7 +1,7 @@
 //! Times membership changes. Most of that time goes into catching up new voters.
 
 use crate::raft::{Configuration, Event, Micros, NodeSet};
-use crate::sim::{Record, What};
+use crate::sim::{Record, RecordKind};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct MembershipChanges {
@@ -13,11 +13,11 @@ pub(super) struct MembershipChanges {
 impl MembershipChanges {
     #[inline]
     pub(super) fn see(&mut self, record: &Record) {
-        match record.what {
-            What::Node(Event::ChangeBegun { voters, learners }) => {
+        match record.kind {
+            RecordKind::Node(Event::ChangeBegun { voters, learners }) => {
                 self.begin(Configuration { voters, learners, outgoing: NodeSet::default() }, record.at);
             }
-            What::Node(Event::ConfigurationCommitted { configuration, .. }) => {
+            RecordKind::Node(Event::ConfigurationCommitted { configuration, .. }) => {
                 self.commit(configuration, record.at);
             }
             _ => {}

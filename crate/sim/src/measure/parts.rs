@@ -1,7 +1,7 @@
 //! Splits the latency of one request into parts that add up.
 
 use crate::raft::{Event, LogIndex, Micros, NodeId};
-use crate::sim::{Exchange, Trace, What};
+use crate::sim::{Exchange, RecordKind, Trace};
 
 use super::requests::RequestStatus;
 
@@ -84,7 +84,7 @@ fn appended_at(trace: &Trace, id: NodeId, index: LogIndex, from: Micros, until: 
 
     let mut appended = None;
     for record in trace.iter_from(low).take_while(|record| record.at <= until) {
-        if let What::Node(Event::Appended { first, last, .. }) = record.what
+        if let RecordKind::Node(Event::Appended { first, last, .. }) = record.kind
             && record.subject == Some(id.into())
             && (first..=last).contains(&index)
         {

@@ -3,7 +3,7 @@
 use crate::check::{Checker, Invariant};
 use crate::kv::{Command, Op, Text};
 use crate::raft::{Entry, Event, Log, LogIndex, Node, NodeId, Payload, Role};
-use crate::sim::{Cluster, Record, Replica, What};
+use crate::sim::{Cluster, Record, RecordKind, Replica};
 
 use super::expression::{Expr, Order, Quantifier};
 use super::field::{Field, Many, Pair, Whole};
@@ -128,16 +128,16 @@ impl Sight<'_> {
     }
 
     fn committed(&self, id: NodeId) -> Value {
-        let moves = self.records_of(id).filter_map(|record| match record.what {
-            What::Node(Event::Committed { index }) => Some(index),
+        let moves = self.records_of(id).filter_map(|record| match record.kind {
+            RecordKind::Node(Event::Committed { index }) => Some(index),
             _ => None,
         });
         moves.last().map_or(Value::None, |index| Value::count(index.0))
     }
 
     fn truncated(&self, id: NodeId) -> Value {
-        let first = self.records_of(id).find_map(|record| match record.what {
-            What::Node(Event::Truncated { from, .. }) => Some(from),
+        let first = self.records_of(id).find_map(|record| match record.kind {
+            RecordKind::Node(Event::Truncated { from, .. }) => Some(from),
             _ => None,
         });
         first.map_or(Value::None, |from| Value::count(from.0))

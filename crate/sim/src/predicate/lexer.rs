@@ -9,11 +9,11 @@ const LONGEST: usize = 500;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
     pub column: usize,
-    pub what: What,
+    pub kind: TokenKind,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum What {
+pub(super) enum TokenKind {
     Word(String),
     Number(f64),
     Text(String),
@@ -42,9 +42,9 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, BadInput> {
     loop {
         lexer.skip(lexer.rest.len() - lexer.rest.trim_start().len());
         let column = lexer.column;
-        let what = lexer.next()?;
-        let ends = what == What::End;
-        tokens.push(Token { column, what });
+        let kind = lexer.next()?;
+        let ends = kind == TokenKind::End;
+        tokens.push(Token { column, kind });
         if ends {
             return Ok(tokens);
         }
@@ -61,8 +61,8 @@ struct Lexer<'a> {
 }
 
 impl<'a> Lexer<'a> {
-    fn next(&mut self) -> Result<What, BadInput> {
-        let Some(letter) = self.rest.chars().next() else { return Ok(What::End) };
+    fn next(&mut self) -> Result<TokenKind, BadInput> {
+        let Some(letter) = self.rest.chars().next() else { return Ok(TokenKind::End) };
         if letter == '"' {
             return self.text();
         }
@@ -72,11 +72,11 @@ impl<'a> Lexer<'a> {
         if is_word(letter) {
             let end = self.rest.find(|letter| !is_word(letter)).unwrap_or(self.rest.len());
             let end = if self.rest.starts_with(PRE_CANDIDATE) { PRE_CANDIDATE.len() } else { end };
-            return Ok(What::Word(self.skip(end).into()));
+            return Ok(TokenKind::Word(self.skip(end).into()));
         }
         if let Some(sign) = SIGNS.into_iter().find(|sign| self.rest.starts_with(sign)) {
             self.skip(sign.len());
-            return Ok(What::Sign(sign));
+            return Ok(TokenKind::Sign(sign));
         }
         Err(wrong(
             self.column,
@@ -87,7 +87,7 @@ impl<'a> Lexer<'a> {
         ))
     }
 
-    fn number(&mut self) -> Result<What, BadInput> {
+    fn number(&mut self) -> Result<TokenKind, BadInput> {
         let column = self.column;
         let end = self
             .rest
@@ -103,13 +103,13 @@ impl<'a> Lexer<'a> {
             && few
             && let Ok(number) = format!("{whole}.{behind}").parse()
         {
-            return Ok(What::Number(number));
+            return Ok(TokenKind::Number(number));
         }
         let allowed = "at most 15 digits are allowed, with one decimal point, and commas between thousands";
         Err(wrong(column, format!("{digits} is not a number: {allowed}")))
     }
 
-    fn text(&mut self) -> Result<What, BadInput> {
+    fn text(&mut self) -> Result<TokenKind, BadInput> {
         let column = self.column;
         let mut text = String::new();
         let mut letters = self.rest.char_indices().skip(1);
@@ -117,7 +117,7 @@ impl<'a> Lexer<'a> {
             match letter {
                 '"' => {
                     self.skip(at + 1);
-                    return Ok(What::Text(text));
+                    return Ok(TokenKind::Text(text));
                 }
                 '\\' => text.extend(letters.next().map(|(_, letter)| letter)),
                 _ => text.push(letter),

@@ -9,7 +9,7 @@ use crate::sim::Address;
 
 use super::expression::{Expr, Lasting, Order, Quantifier};
 use super::field::{Field, Many, Pair, Whole};
-use super::lexer::{Token, What, tokens, wrong};
+use super::lexer::{Token, TokenKind, tokens, wrong};
 use super::suggestion::Suggestion;
 use super::value::{Kind, Value};
 use super::wording::Quote;
@@ -117,14 +117,14 @@ impl Parser {
 
     /// This word may only follow a boolean.
     pub(super) fn no_more_of(&self, column: usize, kind: Kind, word: &str) -> Result<(), BadInput> {
-        if kind != Kind::Truth && matches!(self.what(), What::Word(next) if next == word) {
+        if kind != Kind::Truth && matches!(self.kind(), TokenKind::Word(next) if next == word) {
             return Err(not_a_truth(column, kind));
         }
         Ok(())
     }
 
     fn negation(&mut self, expected: Option<Kind>) -> Read {
-        if !matches!(self.what(), What::Word(word) if word == "not") {
+        if !matches!(self.kind(), TokenKind::Word(word) if word == "not") {
             return self.comparison(expected);
         }
         self.advance();
@@ -144,7 +144,7 @@ impl Parser {
         if self.at_end() && kind != Kind::Truth {
             self.wanted.extend(orders.map(|order| Suggestion::new(order.sign(), order.about())));
         }
-        let Some(order) = Order::ALL.into_iter().find(|order| self.what() == &What::Sign(order.sign()))
+        let Some(order) = Order::ALL.into_iter().find(|order| self.kind() == &TokenKind::Sign(order.sign()))
         else {
             return Ok((left, kind));
         };
@@ -264,30 +264,30 @@ impl Parser {
 
     fn primary(&mut self, expected: Option<Kind>) -> Read {
         let column = self.column();
-        match self.what().clone() {
-            What::Number(number) => {
+        match self.kind().clone() {
+            TokenKind::Number(number) => {
                 self.advance();
                 Ok((Expr::Literal(Value::Number(number)), Kind::Number))
             }
-            What::Text(text) => {
+            TokenKind::Text(text) => {
                 self.advance();
                 Ok((Expr::Literal(Value::Text(Text::from(text.as_str()))), Kind::Text))
             }
-            What::Sign("(") => {
+            TokenKind::Sign("(") => {
                 self.advance();
                 let inside = self.sentence(expected)?;
                 self.expect_sign(")")?;
                 Ok(inside)
             }
-            What::Word(word) => {
+            TokenKind::Word(word) => {
                 self.advance();
                 self.named(&word, column, expected)
             }
-            What::End => {
+            TokenKind::End => {
                 self.suggest_terms(expected);
                 Err(wrong(column, format!("something is missing here{}", expected.map_or("", allowed))))
             }
-            What::Sign(sign) => {
+            TokenKind::Sign(sign) => {
                 Err(wrong(column, format!("'{sign}' is not allowed here: a value is expected")))
             }
         }
@@ -299,7 +299,7 @@ impl Parser {
         let role = ROLES.into_iter().find(|role| role.name() == word);
         // "leader" is the role where a role is expected, and the current leader where a field follows.
         if let Some(role) = role
-            && (whole.is_none() || expected == Some(Kind::Role) && self.what() != &What::Sign("."))
+            && (whole.is_none() || expected == Some(Kind::Role) && self.kind() != &TokenKind::Sign("."))
         {
             return Ok((Expr::Literal(Value::Role(role)), Kind::Role));
         }
@@ -365,7 +365,7 @@ impl Parser {
 
     fn says(&mut self) -> Read {
         let column = self.column();
-        let What::Text(text) = self.what().clone() else {
+        let TokenKind::Text(text) = self.kind().clone() else {
             return Err(wrong(column, "says needs words from an event: says \"starts an election\""));
         };
         self.advance();
@@ -393,7 +393,7 @@ impl Parser {
 
     fn each(&mut self, quantifier: Quantifier) -> Read {
         // Also accept "some(S: …)", by analogy with "count(S: …)".
-        let enclosed = !quantifier.is_sentence() || self.what() == &What::Sign("(");
+        let enclosed = !quantifier.is_sentence() || self.kind() == &TokenKind::Sign("(");
         if enclosed {
             self.expect_sign("(")?;
         }
@@ -460,12 +460,12 @@ impl Parser {
         Ok(read)
     }
 
-    pub(super) fn what(&self) -> &What {
-        self.tokens.get(self.at).map_or(&What::End, |token| &token.what)
+    pub(super) fn kind(&self) -> &TokenKind {
+        self.tokens.get(self.at).map_or(&TokenKind::End, |token| &token.kind)
     }
 
     pub(super) fn at_end(&self) -> bool {
-        self.what() == &What::End
+        self.kind() == &TokenKind::End
     }
 
     pub(super) fn column(&self) -> usize {
@@ -478,7 +478,7 @@ impl Parser {
     }
 
     pub(super) fn word(&mut self, wanted: &str) -> Result<String, BadInput> {
-        let What::Word(word) = self.what().clone() else {
+        let TokenKind::Word(word) = self.kind().clone() else {
             return Err(wrong(self.column(), format!("{wanted} is expected here")));
         };
         self.advance();
@@ -489,13 +489,13 @@ impl Parser {
         if self.at_end() {
             self.wanted.push(Suggestion::new(word, about));
         }
-        let takes = matches!(self.what(), What::Word(next) if next == word);
+        let takes = matches!(self.kind(), TokenKind::Word(next) if next == word);
         self.at += usize::from(takes);
         takes
     }
 
     fn takes_sign(&mut self, sign: &'static str) -> bool {
-        let takes = self.what() == &What::Sign(sign);
+        let takes = self.kind() == &TokenKind::Sign(sign);
         self.at += usize::from(takes);
         takes
     }

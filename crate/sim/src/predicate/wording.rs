@@ -5,7 +5,7 @@
 //! a row to [`REWORDED_AGAIN`], and the old sentence to `earlier.txt` if it is not there.
 
 use crate::raft::Event;
-use crate::sim::{Cluster, Record, What, corrected, describe_uncorrected, spaced};
+use crate::sim::{Cluster, Record, RecordKind, corrected, describe_uncorrected, spaced};
 
 /// The earlier sentences and their parts, in lower case, with 1 for every number.
 const EARLIER: &str = include_str!("earlier.txt");
@@ -126,9 +126,9 @@ impl Quote {
         if !self.skips_current && sentence.contains(&self.words) {
             return true;
         }
-        let sentence = second(&record.what, sentence);
+        let sentence = second(&record.kind, sentence);
         (!self.earlier_only && sentence.contains(&self.words))
-            || earlier(&record.what, sentence).contains(&self.words)
+            || earlier(&record.kind, sentence).contains(&self.words)
     }
 }
 
@@ -157,35 +157,35 @@ fn undo(table: &[(&str, &str)], sentence: String) -> String {
 }
 
 /// Turns a current sentence into its second wording.
-fn second(what: &What, sentence: String) -> String {
-    match what {
+fn second(kind: &RecordKind, sentence: String) -> String {
+    match kind {
         // These are the bulk of a long run, or quote keys and values.
-        What::Node(Event::Appended { .. } | Event::Committed { .. })
-        | What::Synced
-        | What::Asked { .. }
-        | What::Answered { .. }
-        | What::Incident(_) => sentence,
-        What::Broken { invariant } => format!("{} is violated", spaced(invariant)).to_ascii_lowercase(),
+        RecordKind::Node(Event::Appended { .. } | Event::Committed { .. })
+        | RecordKind::Synced
+        | RecordKind::Asked { .. }
+        | RecordKind::Answered { .. }
+        | RecordKind::Incident(_) => sentence,
+        RecordKind::Broken { invariant } => format!("{} is violated", spaced(invariant)).to_ascii_lowercase(),
         _ => undo(REWORDED_AGAIN, sentence),
     }
 }
 
 /// Turns a sentence from its second wording into its first.
-fn earlier(what: &What, sentence: String) -> String {
-    match what {
+fn earlier(kind: &RecordKind, sentence: String) -> String {
+    match kind {
         // Never reworded, and the bulk of a long run. Appends also quote keys and values, which must stay as they are.
-        What::Node(Event::Appended { .. } | Event::Committed { .. })
-        | What::Synced
-        | What::Asked { .. }
-        | What::Answered { .. }
-        | What::InSession { .. }
-        | What::Incident(_) => sentence,
+        RecordKind::Node(Event::Appended { .. } | Event::Committed { .. })
+        | RecordKind::Synced
+        | RecordKind::Asked { .. }
+        | RecordKind::Answered { .. }
+        | RecordKind::InSession { .. }
+        | RecordKind::Incident(_) => sentence,
         // In the first wording, a rejection from a follower that has lost entries reads like a late one.
-        What::Node(Event::TooLate { .. }) if sentence.contains("'s rejection: ") => {
+        RecordKind::Node(Event::TooLate { .. }) if sentence.contains("'s rejection: ") => {
             let start = sentence.split("rejection: ").next().unwrap_or_default();
             format!("{start}late refusal: it has sent other entries since")
         }
-        What::Broken { invariant } => format!("{invariant} is broken").to_ascii_lowercase(),
+        RecordKind::Broken { invariant } => format!("{invariant} is broken").to_ascii_lowercase(),
         _ => undo(REWORDED, sentence),
     }
 }
@@ -202,7 +202,7 @@ mod tests {
         for &(now, before) in REWORDED {
             assert!(!fits_earlier(now), "{now}");
             assert!(fits_earlier(before), "{before}");
-            assert_eq!(earlier(&What::HealedAll, now.into()), before);
+            assert_eq!(earlier(&RecordKind::HealedAll, now.into()), before);
         }
         for &(now, before) in REWORDED_AGAIN {
             assert!(!fits_second(now), "{now}");
@@ -217,8 +217,8 @@ mod tests {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             for record in records {
                 let now = describe_uncorrected(record, cluster).to_ascii_lowercase();
-                let between = second(&record.what, now.clone());
-                let before = earlier(&record.what, between.clone());
+                let between = second(&record.kind, now.clone());
+                let before = earlier(&record.kind, between.clone());
                 if before != now {
                     assert!(fits_earlier(&before), "{before}");
                     for words in [&now, &between, &before] {
@@ -250,8 +250,8 @@ mod tests {
     #[test]
     fn a_violation_matches_every_wording() {
         let cluster = Cluster::new(&Scenario::read("{}").expect("all keys have defaults"));
-        let what = What::Broken { invariant: "ReadFresh" };
-        let record = Record { at: Micros::ZERO, subject: None, what, message: None };
+        let kind = RecordKind::Broken { invariant: "ReadFresh" };
+        let record = Record { at: Micros::ZERO, subject: None, kind, message: None };
         for words in ["ReadFresh is broken", "Read Fresh is violated", "stale read"] {
             assert!(Quote::new(words, true).is_in(&record, &cluster), "{words}");
         }

@@ -18,7 +18,7 @@ use crate::sim::network::envelope::{Body, Envelope};
 use crate::sim::replica::Replica;
 
 use super::narrate::{describe, in_one_line};
-use super::record::{Handled, Record, What};
+use super::record::{Handled, Record, RecordKind};
 use super::shiviz::Shiviz;
 
 /// The format of a journal.
@@ -188,7 +188,7 @@ impl Journal {
         }
         let copied = records
             .iter()
-            .find(|record| matches!(record.what, What::Handled { how: Handled::Duplicated, .. }));
+            .find(|record| matches!(record.kind, RecordKind::Handled { how: Handled::Duplicated, .. }));
         let copied = copied.and_then(|record| record.message);
         for step in steps(cluster, records) {
             match step {
@@ -218,8 +218,8 @@ impl Journal {
     fn record(&mut self, cluster: &Cluster, record: &Record, received: Option<&Envelope>) {
         let who = record.subject;
         let entries = |first: LogIndex, last: LogIndex| Some([first.0, last.0]);
-        match record.what {
-            What::Node(event) => {
+        match record.kind {
+            RecordKind::Node(event) => {
                 let span = match event {
                     Event::Appended { first, last, .. } => entries(first, last),
                     Event::Truncated { from, last } => entries(from, last),
@@ -231,24 +231,24 @@ impl Journal {
                 let rule = record.rule().map(Rule::name);
                 self.write(&Line { entries: span, rule, text, ..line(cluster, name, who) });
             }
-            What::Synced => self.write(&line(cluster, "Persist", who)),
-            What::Crashed { .. } => self.write(&line(cluster, "Crash", who)),
-            What::Restarted { .. } => self.write(&line(cluster, "Restart", who)),
-            What::Ended { .. } => {
+            RecordKind::Synced => self.write(&line(cluster, "Persist", who)),
+            RecordKind::Crashed { .. } => self.write(&line(cluster, "Crash", who)),
+            RecordKind::Restarted { .. } => self.write(&line(cluster, "Restart", who)),
+            RecordKind::Ended { .. } => {
                 if let Some(envelope) = received {
                     self.message(cluster, "Drop", envelope.from, envelope);
                 }
             }
-            What::TornTailCut { .. }
-            | What::HeldUp { .. }
-            | What::Broken { .. }
-            | What::Tuned { .. }
-            | What::Incident(_)
-            | What::Notice(_)
-            | What::TimersSet { .. }
-            | What::HealedAll
-            | What::CutOff { .. }
-            | What::Link { .. } => {
+            RecordKind::TornTailCut { .. }
+            | RecordKind::HeldUp { .. }
+            | RecordKind::Broken { .. }
+            | RecordKind::Tuned { .. }
+            | RecordKind::Incident(_)
+            | RecordKind::Notice(_)
+            | RecordKind::TimersSet { .. }
+            | RecordKind::HealedAll
+            | RecordKind::CutOff { .. }
+            | RecordKind::Link { .. } => {
                 let words = describe(record, cluster);
                 self.write(&Line { text: Some(&words), ..line(cluster, "Other", who) });
             }
@@ -280,7 +280,7 @@ fn steps<'a>(cluster: &'a Cluster, records: &'a [Record]) -> Vec<JournalItem<'a>
 
 /// Whether the message of this event ended on the way.
 fn ended(records: &[Record]) -> bool {
-    records.iter().any(|record| matches!(record.what, What::Ended { .. }))
+    records.iter().any(|record| matches!(record.kind, RecordKind::Ended { .. }))
 }
 
 /// The name of an event. `None` if the next line shows the same.

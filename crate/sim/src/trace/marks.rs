@@ -6,11 +6,11 @@ use serde::de::value::{Error, StrDeserializer};
 use crate::raft::{Event, LogIndex, Micros};
 use crate::sim::RequestId;
 
-use super::record::{Answered, Record, What};
+use super::record::{Answered, Record, RecordKind};
 
 /// Kinds of notable moments. The numbers must match `MARKED` in `web/src/engine/protocol/marks.ts`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Marked {
+pub enum MarkKind {
     /// A replica won an election.
     Election = 0,
     /// A replica crashed.
@@ -31,7 +31,7 @@ pub enum Marked {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// Its kind.
-    pub what: Marked,
+    pub kind: MarkKind,
     /// When it begins.
     pub at: Micros,
     /// When it ends. For a moment this equals `at`.
@@ -39,20 +39,20 @@ pub struct Mark {
 }
 
 impl Mark {
-    const fn moment(what: Marked, at: Micros) -> Self {
-        Self { what, at, until: at }
+    const fn moment(kind: MarkKind, at: Micros) -> Self {
+        Self { kind, at, until: at }
     }
 }
 
 /// The kind of a record that is notable by itself.
-const fn of(what: &What) -> Option<Marked> {
-    match what {
-        What::Node(Event::BecameLeader { .. }) => Some(Marked::Election),
-        What::Crashed { .. } => Some(Marked::Crash),
-        What::Restarted { .. } => Some(Marked::Restart),
-        What::Link { cut: true, .. } | What::CutOff { .. } => Some(Marked::Cut),
-        What::Link { cut: false, .. } | What::HealedAll => Some(Marked::Heal),
-        What::Broken { .. } => Some(Marked::Violation),
+const fn of(kind: &RecordKind) -> Option<MarkKind> {
+    match kind {
+        RecordKind::Node(Event::BecameLeader { .. }) => Some(MarkKind::Election),
+        RecordKind::Crashed { .. } => Some(MarkKind::Crash),
+        RecordKind::Restarted { .. } => Some(MarkKind::Restart),
+        RecordKind::Link { cut: true, .. } | RecordKind::CutOff { .. } => Some(MarkKind::Cut),
+        RecordKind::Link { cut: false, .. } | RecordKind::HealedAll => Some(MarkKind::Heal),
+        RecordKind::Broken { .. } => Some(MarkKind::Violation),
         _ => None,
     }
 }
@@ -79,14 +79,14 @@ pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micr
 
     let stall = |wait: Option<Wait>, now: Micros| {
         let wait = wait?;
-        let mark = Mark { what: Marked::Stall, at: wait.since, until: wait.end(now) };
+        let mark = Mark { kind: MarkKind::Stall, at: wait.since, until: wait.end(now) };
         let is_long = mark.until.0.saturating_sub(mark.at.0) > stall_after.0;
         is_long.then_some(mark)
     };
 
     for record in trace {
-        match record.what {
-            What::Asked { id, .. } => {
+        match record.kind {
+            RecordKind::Asked { id, .. } => {
                 // A client follows a redirect at once, which continues its wait. A later request begins a new one.
                 let ended = waiting.take_if(|wait| wait.end(record.at) < record.at);
                 marks.extend(stall(ended, record.at));
@@ -94,11 +94,13 @@ pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micr
                 let new_wait = Wait { since: record.at, first: id, unanswered: 0, last_answer: record.at };
                 waiting.get_or_insert(new_wait).unanswered += 1;
             }
-            What::Node(Event::Committed { .. }) | What::Answered { how: Answered::Ok, .. } => {
+            RecordKind::Node(Event::Committed { .. }) | RecordKind::Answered { how: Answered::Ok, .. } => {
                 marks.extend(stall(waiting.take(), record.at));
             }
             // A client that asked one particular replica is done after its redirect.
-            What::Answered { id, how: Answered::Redirect | Answered::Fail | Answered::Expired, .. } => {
+            RecordKind::Answered {
+                id, how: Answered::Redirect | Answered::Fail | Answered::Expired, ..
+            } => {
                 if let Some(wait) = &mut waiting
                     && id >= wait.first
                 {
@@ -109,9 +111,9 @@ pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micr
             _ => {}
         }
 
-        if let Some(what) = of(&record.what) {
+        if let Some(kind) = of(&record.kind) {
             // An action that cuts many links gets one mark.
-            let mark = Mark::moment(what, record.at);
+            let mark = Mark::moment(kind, record.at);
             if marks.last() != Some(&mark) {
                 marks.push(mark);
             }
@@ -165,16 +167,16 @@ impl Landmark {
 
     fn is(self, record: &Record) -> bool {
         match self {
-            Self::Election => of(&record.what) == Some(Marked::Election),
+            Self::Election => of(&record.kind) == Some(MarkKind::Election),
             Self::Commit => newly(record).is_some(),
-            Self::Violation => of(&record.what) == Some(Marked::Violation),
+            Self::Violation => of(&record.kind) == Some(MarkKind::Violation),
         }
     }
 }
 
 const fn newly(record: &Record) -> Option<LogIndex> {
-    match record.what {
-        What::Node(Event::Committed { index }) => Some(index),
+    match record.kind {
+        RecordKind::Node(Event::Committed { index }) => Some(index),
         _ => None,
     }
 }
@@ -185,16 +187,16 @@ mod tests {
     use crate::raft::{NodeId, NodeSet, Term};
     use crate::sim::Address;
 
-    fn record(at: u64, what: What) -> Record {
-        Record { at: Micros(at), subject: Some(Address::Replica(NodeId(0))), what, message: None }
+    fn record(at: u64, kind: RecordKind) -> Record {
+        Record { at: Micros(at), subject: Some(Address::Replica(NodeId(0))), kind, message: None }
     }
 
     fn asked(at: u64) -> Record {
-        record(at, What::Asked { to: NodeId(0), id: RequestId(at) })
+        record(at, RecordKind::Asked { to: NodeId(0), id: RequestId(at) })
     }
 
     fn redirected(at: u64, asked_at: u64) -> Record {
-        record(at, What::Answered { by: NodeId(0), id: RequestId(asked_at), how: Answered::Redirect })
+        record(at, RecordKind::Answered { by: NodeId(0), id: RequestId(asked_at), how: Answered::Redirect })
     }
 
     fn stalls(trace: &[Record], now: u64) -> Vec<(u64, u64)> {
@@ -203,34 +205,34 @@ mod tests {
     }
 
     fn committed(at: u64, index: u64) -> Record {
-        record(at, What::Node(Event::Committed { index: LogIndex(index) }))
+        record(at, RecordKind::Node(Event::Committed { index: LogIndex(index) }))
     }
 
     fn link(at: u64, to: u8, cut: bool) -> Record {
-        record(at, What::Link { from: NodeId(0), to: NodeId(to), cut, both_ways: false })
+        record(at, RecordKind::Link { from: NodeId(0), to: NodeId(to), cut, both_ways: false })
     }
 
     #[test]
     fn elections_crashes_and_cuts_are_marked() {
         let votes = NodeSet(0);
         let trace = [
-            record(3, What::Node(Event::BecameLeader { term: Term(1), votes })),
+            record(3, RecordKind::Node(Event::BecameLeader { term: Term(1), votes })),
             link(5, 1, true),
             link(5, 2, true),
-            record(6, What::Crashed { lost: 0 }),
-            record(8, What::Restarted { term: Term(1), last: LogIndex(0) }),
+            record(6, RecordKind::Crashed { lost: 0 }),
+            record(8, RecordKind::Restarted { term: Term(1), last: LogIndex(0) }),
             link(9, 1, false),
         ];
         let found: Vec<_> = marks(trace.into_iter(), Micros(100), Micros(10))
             .iter()
-            .map(|mark| (mark.what, mark.at.0))
+            .map(|mark| (mark.kind, mark.at.0))
             .collect();
         let wanted = [
-            (Marked::Election, 3),
-            (Marked::Cut, 5),
-            (Marked::Crash, 6),
-            (Marked::Restart, 8),
-            (Marked::Heal, 9),
+            (MarkKind::Election, 3),
+            (MarkKind::Cut, 5),
+            (MarkKind::Crash, 6),
+            (MarkKind::Restart, 8),
+            (MarkKind::Heal, 9),
         ];
         assert_eq!(found, wanted);
     }
@@ -238,7 +240,7 @@ mod tests {
     #[test]
     fn a_stall_lasts_from_a_request_to_the_next_commit_or_until_now() {
         let trace = [asked(10), committed(50, 1), asked(60), asked(70), committed(300, 2), asked(400)];
-        let stall = |at, until| Mark { what: Marked::Stall, at: Micros(at), until: Micros(until) };
+        let stall = |at, until| Mark { kind: MarkKind::Stall, at: Micros(at), until: Micros(until) };
         assert_eq!(marks(trace.into_iter(), Micros(100), Micros(450)), [stall(60, 300)]);
         assert_eq!(marks(trace.into_iter(), Micros(100), Micros(501)), [stall(60, 300), stall(400, 501)]);
     }

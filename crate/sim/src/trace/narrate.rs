@@ -11,7 +11,7 @@ use crate::sim::network::envelope::Outcome;
 use super::narrate_corrections::corrected;
 use super::narrate_event::describe_event;
 use super::narrate_settings::describe_change;
-use super::record::{Answered, Handled, Record, What};
+use super::record::{Answered, Handled, Record, RecordKind};
 
 /// Whether the clients call a test's own state machine.
 pub(super) fn has_own_machine(cluster: &Cluster) -> bool {
@@ -53,9 +53,9 @@ pub enum Topic {
 impl Topic {
     /// The topic of a record.
     #[must_use]
-    pub const fn of(what: &What) -> Self {
-        match what {
-            What::Node(event) => match event {
+    pub const fn of(kind: &RecordKind) -> Self {
+        match kind {
+            RecordKind::Node(event) => match event {
                 Event::BecameFollower { .. }
                 | Event::BecameCandidate { .. }
                 | Event::BecameLeader { .. }
@@ -101,26 +101,31 @@ impl Topic {
                 | Event::ReadServed { .. }
                 | Event::ReadDropped { .. } => Self::Client,
             },
-            What::VoteDurable { .. } | What::Synced | What::TornTailCut { .. } | What::HeldUp { .. } => {
-                Self::Disk
+            RecordKind::VoteDurable { .. }
+            | RecordKind::Synced
+            | RecordKind::TornTailCut { .. }
+            | RecordKind::HeldUp { .. } => Self::Disk,
+            RecordKind::NobodyLeads | RecordKind::ChangeAskedAgain | RecordKind::AskedWhileDown => {
+                Self::Election
             }
-            What::NobodyLeads | What::ChangeAskedAgain | What::AskedWhileDown => Self::Election,
-            What::Crashed { .. } | What::Restarted { .. } | What::TimedOut | What::TimersSet { .. } => {
-                Self::Fault
-            }
-            What::Incident(_) | What::Notice(_) => Self::Fault,
-            What::Tuned { .. } => Self::Setting,
-            What::Ended { .. }
-            | What::Handled { .. }
-            | What::MessageGone
-            | What::Link { .. }
-            | What::CutOff { .. }
-            | What::HealedAll => Self::Network,
-            What::Asked { .. }
-            | What::Answered { .. }
-            | What::InSession { .. }
-            | What::OutOfPatience { .. } => Self::Client,
-            What::Broken { .. } => Self::Violation,
+            RecordKind::Crashed { .. }
+            | RecordKind::Restarted { .. }
+            | RecordKind::TimedOut
+            | RecordKind::TimersSet { .. }
+            | RecordKind::Incident(_)
+            | RecordKind::Notice(_) => Self::Fault,
+            RecordKind::Tuned { .. } => Self::Setting,
+            RecordKind::Ended { .. }
+            | RecordKind::Handled { .. }
+            | RecordKind::MessageGone
+            | RecordKind::Link { .. }
+            | RecordKind::CutOff { .. }
+            | RecordKind::HealedAll => Self::Network,
+            RecordKind::Asked { .. }
+            | RecordKind::Answered { .. }
+            | RecordKind::InSession { .. }
+            | RecordKind::OutOfPatience { .. } => Self::Client,
+            RecordKind::Broken { .. } => Self::Violation,
         }
     }
 
@@ -146,8 +151,8 @@ impl Record {
     /// Whether it deserves a caption under the stage, because it is a turning point rather than routine.
     #[must_use]
     pub const fn notable(&self) -> bool {
-        match &self.what {
-            What::Node(event) => !matches!(
+        match &self.kind {
+            RecordKind::Node(event) => !matches!(
                 event,
                 Event::Appended { .. }
                     | Event::Committed { .. }
@@ -162,21 +167,21 @@ impl Record {
                     // That a candidate becomes a follower matters less than who won.
                     | Event::BecameFollower { was: Role::Follower | Role::Candidate, .. }
             ),
-            What::Crashed { .. }
-            | What::Restarted { .. }
-            | What::TimedOut
-            | What::TimersSet { .. }
-            | What::TornTailCut { .. }
-            | What::HeldUp { .. }
-            | What::Broken { .. }
-            | What::Link { .. }
-            | What::CutOff { .. }
-            | What::HealedAll
-            | What::NobodyLeads
-            | What::ChangeAskedAgain
-            | What::AskedWhileDown
-            | What::Incident(_)
-            | What::Notice(_) => true,
+            RecordKind::Crashed { .. }
+            | RecordKind::Restarted { .. }
+            | RecordKind::TimedOut
+            | RecordKind::TimersSet { .. }
+            | RecordKind::TornTailCut { .. }
+            | RecordKind::HeldUp { .. }
+            | RecordKind::Broken { .. }
+            | RecordKind::Link { .. }
+            | RecordKind::CutOff { .. }
+            | RecordKind::HealedAll
+            | RecordKind::NobodyLeads
+            | RecordKind::ChangeAskedAgain
+            | RecordKind::AskedWhileDown
+            | RecordKind::Incident(_)
+            | RecordKind::Notice(_) => true,
             _ => false,
         }
     }
@@ -184,9 +189,9 @@ impl Record {
     /// Whether it outdates the caption of an earlier record, which said that an entry is not committed.
     #[must_use]
     pub fn outdates(&self, earlier: impl FnOnce() -> Option<Self>) -> bool {
-        let What::Node(Event::Committed { index }) = self.what else { return false };
-        let held_back = |earlier: Self| match earlier.what {
-            What::Node(Event::HeldBack { index, .. }) => Some(index),
+        let RecordKind::Node(Event::Committed { index }) = self.kind else { return false };
+        let held_back = |earlier: Self| match earlier.kind {
+            RecordKind::Node(Event::HeldBack { index, .. }) => Some(index),
             _ => None,
         };
         earlier().and_then(held_back).is_some_and(|held_back| held_back <= index)
@@ -195,8 +200,8 @@ impl Record {
     /// The other side: the candidate that a vote is refused to, or the receiver of a message.
     #[must_use]
     pub fn peer(&self) -> Option<Address> {
-        match self.what {
-            What::Node(
+        match self.kind {
+            RecordKind::Node(
                 Event::VoteGranted { to, .. }
                 | Event::VoteRefused { to, .. }
                 | Event::PreVoteGranted { to, .. }
@@ -208,21 +213,21 @@ impl Record {
                 | Event::ProposalRefused { to }
                 | Event::SnapshotSent { to, .. },
             )
-            | What::Asked { to, .. } => Some(to.into()),
-            What::Node(
+            | RecordKind::Asked { to, .. } => Some(to.into()),
+            RecordKind::Node(
                 Event::LearntLeader { leader, .. }
                 | Event::AppendRefused { leader, .. }
                 | Event::Installed { leader, .. }
                 | Event::SnapshotNotNeeded { leader, .. },
             ) => Some(leader.into()),
-            What::Node(
+            RecordKind::Node(
                 Event::VoteNotCounted { from, .. }
                 | Event::Impossible { from, .. }
                 | Event::NotConfirmed { from, .. }
                 | Event::TooLate { from, .. },
             ) => Some(from.into()),
-            What::Ended { to, .. } | What::Handled { to, .. } => Some(to),
-            What::Answered { by, .. } => Some(by.into()),
+            RecordKind::Ended { to, .. } | RecordKind::Handled { to, .. } => Some(to),
+            RecordKind::Answered { by, .. } => Some(by.into()),
             _ => None,
         }
     }
@@ -230,13 +235,13 @@ impl Record {
     /// The first and last entry that it is about.
     #[must_use]
     pub const fn entries(&self) -> Option<(LogIndex, LogIndex)> {
-        match self.what {
-            What::Node(Event::Appended { first, last, .. } | Event::Truncated { from: first, last }) => {
-                Some((first, last))
-            }
-            What::Node(Event::Committed { index } | Event::HeldBack { index, .. })
-            | What::InSession { index, .. } => Some((index, index)),
-            What::Node(Event::AppendRefused {
+        match self.kind {
+            RecordKind::Node(
+                Event::Appended { first, last, .. } | Event::Truncated { from: first, last },
+            ) => Some((first, last)),
+            RecordKind::Node(Event::Committed { index } | Event::HeldBack { index, .. })
+            | RecordKind::InSession { index, .. } => Some((index, index)),
+            RecordKind::Node(Event::AppendRefused {
                 why: AppendRefusal::Missing { previous, .. } | AppendRefusal::Mismatch { previous, .. },
                 ..
             }) => Some((previous, previous)),
@@ -254,32 +259,36 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
 /// The sentence that stored goals quote, even where `narrate_corrections` has a truer one.
 pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String {
     let who = record.subject.map_or_default(|subject| subject.to_string());
-    match record.what {
-        What::Node(Event::TooLate { from, .. }) if cluster.rejects_lost_entries(record).is_some() => {
+    match record.kind {
+        RecordKind::Node(Event::TooLate { from, .. }) if cluster.rejects_lost_entries(record).is_some() => {
             format!("{who} ignores {from}'s rejection: {from} has lost entries that it had acknowledged")
         }
-        What::Node(event) => describe_event(&who, &event, cluster),
-        What::VoteDurable { term, voted_for: Some(vote) } => {
+        RecordKind::Node(event) => describe_event(&who, &event, cluster),
+        RecordKind::VoteDurable { term, voted_for: Some(vote) } => {
             format!("{who}'s vote for {vote} in term {term} is durable")
         }
-        What::VoteDurable { term, voted_for: None } => format!("{who}'s term {term} is durable"),
-        What::Crashed { lost: 0 } => format!("{who} crashes"),
-        What::Crashed { lost: 1 } => format!("{who} crashes and loses a write that was not durable"),
-        What::Crashed { lost } => format!("{who} crashes and loses {lost} writes that were not durable"),
-        What::Restarted { term, last } => format!("{who} restarts in term {term} with {}", entries(last.0)),
-        What::Ended { to, kind, how } => match (format!("{who}'s {}", kind.name()), how) {
+        RecordKind::VoteDurable { term, voted_for: None } => format!("{who}'s term {term} is durable"),
+        RecordKind::Crashed { lost: 0 } => format!("{who} crashes"),
+        RecordKind::Crashed { lost: 1 } => format!("{who} crashes and loses a write that was not durable"),
+        RecordKind::Crashed { lost } => {
+            format!("{who} crashes and loses {lost} writes that were not durable")
+        }
+        RecordKind::Restarted { term, last } => {
+            format!("{who} restarts in term {term} with {}", entries(last.0))
+        }
+        RecordKind::Ended { to, kind, how } => match (format!("{who}'s {}", kind.name()), how) {
             (name, Outcome::Lost) => format!("{name} to {to} is lost"),
             (name, Outcome::Cut) => format!("{name} to {to} is blocked by a cut link"),
             (name, Outcome::Down) => format!("{name} finds {to} down"),
             (name, Outcome::Dropped | Outcome::Delivered) => format!("{name} to {to} is dropped"),
         },
-        What::CutOff { side } => {
+        RecordKind::CutOff { side } => {
             let are = if side.len() == 1 { "is" } else { "are" };
             format!("{} {are} cut off from the rest", names(side))
         }
-        What::HealedAll => "All links work again".into(),
-        What::Asked { to, .. } => format!("{who} asks {to}"),
-        What::Answered { by, how, .. } => {
+        RecordKind::HealedAll => "All links work again".into(),
+        RecordKind::Asked { to, .. } => format!("{who} asks {to}"),
+        RecordKind::Answered { by, how, .. } => {
             let how = match how {
                 // Only the test knows its machine's answer, which may be a refusal.
                 Answered::Ok if has_own_machine(cluster) => return format!("{by}'s answer reaches {who}"),
@@ -291,66 +300,72 @@ pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String
             };
             format!("{by}'s answer reaches {who}: {how}")
         }
-        What::OutOfPatience { .. } => format!("{who} gets no answer and retries"),
-        What::InSession { effect, index } => describe_effect(&who, effect, index),
-        _ => describe_rarer(&who, &record.what, cluster),
+        RecordKind::OutOfPatience { .. } => format!("{who} gets no answer and retries"),
+        RecordKind::InSession { effect, index } => describe_effect(&who, effect, index),
+        _ => describe_rarer(&who, &record.kind, cluster),
     }
 }
 
 /// Describes what does not happen when the page is first used. In a function of their own, these sentences are not part
 /// of the first download.
 #[inline(never)]
-fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
-    match *what {
-        What::Synced => format!("{who}'s write is durable"),
-        What::TimedOut => format!("{who}'s election timer is forced to expire"),
-        What::Handled { to, kind, how } => match (format!("{who}'s {} to {to}", kind.name()), how) {
+fn describe_rarer(who: &str, kind: &RecordKind, cluster: &Cluster) -> String {
+    match *kind {
+        RecordKind::Synced => format!("{who}'s write is durable"),
+        RecordKind::TimedOut => format!("{who}'s election timer is forced to expire"),
+        RecordKind::Handled { to, kind, how } => match (format!("{who}'s {} to {to}", kind.name()), how) {
             (name, Handled::Delivered) => format!("{name} is delivered at once"),
             (name, Handled::Delayed) => format!("{name} is rescheduled"),
             (name, Handled::Duplicated) => format!("{name} is duplicated"),
         },
-        What::MessageGone => "An action names a message that is no longer in flight".into(),
-        What::Link { from, to, cut, both_ways } => {
+        RecordKind::MessageGone => "An action names a message that is no longer in flight".into(),
+        RecordKind::Link { from, to, cut, both_ways } => {
             let way =
                 if both_ways { format!("between {from} and {to}") } else { format!("from {from} to {to}") };
             format!("The link {way} {}", if cut { "is cut" } else { "works again" })
         }
-        What::TimersSet { aligned: true } => {
+        RecordKind::TimersSet { aligned: true } => {
             "All election timers are set to run out together; hearing from a leader still resets them".into()
         }
-        What::TimersSet { aligned: false } => "Election timers run out one after the other".into(),
-        What::NobodyLeads => "The configuration cannot change without a leader".into(),
-        What::ChangeAskedAgain => {
+        RecordKind::TimersSet { aligned: false } => "Election timers run out one after the other".into(),
+        RecordKind::NobodyLeads => "The configuration cannot change without a leader".into(),
+        RecordKind::ChangeAskedAgain => {
             format!("{who} is asked to finish the previous leader's configuration change")
         }
-        What::AskedWhileDown => format!("{who} is asked to act as leader, but it is down"),
-        What::Broken { invariant } => describe_violation(invariant),
-        What::TornTailCut { kept: 0 } => format!("{who} finds a torn record on its disk and discards it"),
-        What::TornTailCut { kept } => {
+        RecordKind::AskedWhileDown => format!("{who} is asked to act as leader, but it is down"),
+        RecordKind::Broken { invariant } => describe_violation(invariant),
+        RecordKind::TornTailCut { kept: 0 } => {
+            format!("{who} finds a torn record on its disk and discards it")
+        }
+        RecordKind::TornTailCut { kept } => {
             format!(
                 "{who} finds a torn record on its disk and discards it; {kept} from the same write survived"
             )
         }
-        What::HeldUp { until } => {
+        RecordKind::HeldUp { until } => {
             format!("{who} waits for its disk until {until} ms and cannot send or receive")
         }
-        What::Notice(number) => cluster.notices().get(number).map_or_default(|notice| notice.text(cluster)),
-        What::Incident(number) => {
+        RecordKind::Notice(number) => {
+            cluster.notices().get(number).map_or_default(|notice| notice.text(cluster))
+        }
+        RecordKind::Incident(number) => {
             cluster.incidents().get(number).map_or_default(|incident| incident.text(cluster.defenses()))
         }
-        What::Tuned { change } => cluster.around_change(change).as_ref().map_or_default(describe_change),
+        RecordKind::Tuned { change } => {
+            cluster.around_change(change).as_ref().map_or_default(describe_change)
+        }
         // Described above. They are listed so that the compiler asks for a sentence when a new kind of record is added.
-        What::Node(_)
-        | What::VoteDurable { .. }
-        | What::Crashed { .. }
-        | What::Restarted { .. }
-        | What::Ended { .. }
-        | What::CutOff { .. }
-        | What::HealedAll
-        | What::Asked { .. }
-        | What::Answered { .. }
-        | What::OutOfPatience { .. }
-        | What::InSession { .. } => String::new(),
+        RecordKind::Node(_)
+        | RecordKind::VoteDurable { .. }
+        | RecordKind::Crashed { .. }
+        | RecordKind::Restarted { .. }
+        | RecordKind::Ended { .. }
+        | RecordKind::CutOff { .. }
+        | RecordKind::HealedAll
+        | RecordKind::Asked { .. }
+        | RecordKind::Answered { .. }
+        | RecordKind::OutOfPatience { .. }
+        | RecordKind::InSession { .. } => String::new(),
     }
 }
 

@@ -6,12 +6,12 @@ use crate::sim::cluster::Cluster;
 use crate::sim::cluster::incident::Happened;
 use crate::sim::network::envelope::RequestId;
 
-use super::record::{Answered, Record, What};
+use super::record::{Answered, Record, RecordKind};
 
 pub(crate) fn corrected(record: &Record, cluster: &Cluster) -> Option<String> {
     let who = record.subject?;
-    Some(match record.what {
-        What::Node(Event::Truncated { from, last }) => {
+    Some(match record.kind {
+        RecordKind::Node(Event::Truncated { from, last }) => {
             // Matching entries are skipped, so the message conflicts exactly if it has an entry at that index.
             let conflicts = cluster.past_messages().of(record)?.covers(from);
             match (conflicts, from == last) {
@@ -29,26 +29,26 @@ pub(crate) fn corrected(record: &Record, cluster: &Cluster) -> Option<String> {
             }
         }
         // With a rule off or a disk lost, a term can have two leaders.
-        What::Node(Event::Impossible { from, why: Impossibility::SecondLeader }) => {
+        RecordKind::Node(Event::Impossible { from, why: Impossibility::SecondLeader }) => {
             format!("{who} ignores a message from {from}: its term already has another leader")
         }
         // The entries that filled the gap may have been sent earlier, and overtaken.
-        What::Node(Event::TooLate { from, why: Lateness::OldRefusal { .. } })
+        RecordKind::Node(Event::TooLate { from, why: Lateness::OldRefusal { .. } })
             if cluster.rejects_lost_entries(record).is_none() =>
         {
             format!("{who} ignores {from}'s late rejection: it is out of date")
         }
-        What::Node(Event::LostQuorum { term, answered }) if answered.is_empty() => {
+        RecordKind::Node(Event::LostQuorum { term, answered }) if answered.is_empty() => {
             format!("{who} steps down in term {term}: no voter answered within an election timeout")
         }
-        What::Node(Event::DoesNotStand) if has_rejoined(record, cluster) => {
+        RecordKind::Node(Event::DoesNotStand) if has_rejoined(record, cluster) => {
             format!("{who} does not start an election: it is not a voter, or is still catching up")
         }
-        What::Answered { by, id, how: Answered::Again } if has_given_up(record, id, cluster) => {
+        RecordKind::Answered { by, id, how: Answered::Again } if has_given_up(record, id, cluster) => {
             format!("{by}'s answer reaches {who}, which has given up on that write")
         }
         // The first answer may have come from another replica.
-        What::Answered { by, how: Answered::Again, .. } => {
+        RecordKind::Answered { by, how: Answered::Again, .. } => {
             format!("{by}'s answer reaches {who}, which already has one")
         }
         _ => return None,

@@ -16,14 +16,14 @@ pub struct Record {
     /// The replica or client that it happened to. `None` for changes to the network.
     pub subject: Option<Address>,
     /// What happened.
-    pub what: What,
+    pub kind: RecordKind,
     /// The message that caused it, if any.
     pub message: Option<MessageId>,
 }
 
-/// What happened.
+/// The kinds of record, each with its details.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum What {
+pub enum RecordKind {
     /// An event that a node reports.
     Node(Event),
     /// Term and vote are durable.
@@ -184,15 +184,15 @@ impl Record {
     /// predicate only finds these if it names them.
     #[must_use]
     pub const fn is_aside(&self) -> bool {
-        matches!(self.what, What::Node(Event::HeardNoLeader { .. } | Event::TooLate { .. }))
+        matches!(self.kind, RecordKind::Node(Event::HeardNoLeader { .. } | Event::TooLate { .. }))
     }
 
     /// The rule that decided, if there was one.
     #[must_use]
     pub const fn rule(&self) -> Option<Rule> {
-        match &self.what {
-            What::Node(event) => event.rule(),
-            What::InSession { effect: Effect::Repeated(..), .. } => Some(Rule::ApplyOnce),
+        match &self.kind {
+            RecordKind::Node(event) => event.rule(),
+            RecordKind::InSession { effect: Effect::Repeated(..), .. } => Some(Rule::ApplyOnce),
             _ => None,
         }
     }

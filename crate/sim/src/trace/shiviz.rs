@@ -13,7 +13,7 @@ use crate::sim::network::envelope::Envelope;
 
 use super::narrate::{describe, in_one_line};
 use super::narrate_message::fields;
-use super::record::{Record, What};
+use super::record::{Record, RecordKind};
 use super::vector_clock::VectorClock;
 
 /// The regular expression that tells ShiViz how to read the log: host, clock, time in ms, and the event on a line of
@@ -75,7 +75,10 @@ impl Shiviz {
     /// Any other event of a host. What users or the network do to a message is not an event of its sender, and a
     /// client's request already appears as a message.
     pub fn log_event(&mut self, record: &Record, cluster: &Cluster, log: &mut String) {
-        let elsewhere = matches!(record.what, What::Ended { .. } | What::Handled { .. } | What::Asked { .. });
+        let elsewhere = matches!(
+            record.kind,
+            RecordKind::Ended { .. } | RecordKind::Handled { .. } | RecordKind::Asked { .. }
+        );
         if let Some(host) = record.subject.filter(|_| !elsewhere) {
             self.write(record.at, host, &describe(record, cluster), log);
         }

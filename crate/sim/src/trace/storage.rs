@@ -10,7 +10,7 @@ use crate::raft::{Event, Lateness, LogIndex, Micros, NodeId, Term};
 use crate::scenario::{Address, ClientId, MessageId};
 use crate::sim::network::envelope::RequestId;
 
-use super::record::{Answered, Record, What};
+use super::record::{Answered, Record, RecordKind};
 
 /// The records of a run in order. Records are only ever added, and clones are cheap.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +26,7 @@ struct Brief {
     at: Micros,
     /// Message ids start at 1.
     message: Option<NonZeroU32>,
-    what: Short,
+    kind: Short,
 }
 
 /// The short forms of the common kinds of records.
@@ -82,8 +82,8 @@ impl Trace {
         let brief = Brief::of(record).unwrap_or_else(|| {
             // Memory runs out long before 4 billion records.
             self.whole.push((self.brief.len() as u32, *record));
-            let what = Short::Whole(self.whole.len() as u32 - 1);
-            Brief { at: record.at, message: None, what }
+            let kind = Short::Whole(self.whole.len() as u32 - 1);
+            Brief { at: record.at, message: None, kind }
         });
         self.brief.push(brief);
     }
@@ -121,60 +121,60 @@ impl Trace {
 
     // Not inlined, because it is long and has many callers: the page should download it only once.
     #[inline(never)]
-    fn record_of(&self, &Brief { at, message, what }: &Brief) -> Option<Record> {
+    fn record_of(&self, &Brief { at, message, kind }: &Brief) -> Option<Record> {
         let index = |index: u32| LogIndex(index.into());
-        let (subject, what): (Address, What) = match what {
+        let (subject, kind): (Address, RecordKind) = match kind {
             Short::Appended { by, entries_before_last, last, term } => {
                 let first = index(last - u32::from(entries_before_last));
                 let event = Event::Appended { first, last: index(last), term: Term(term.into()) };
-                (by.into(), What::Node(event))
+                (by.into(), RecordKind::Node(event))
             }
             Short::Committed { by, index: at } => {
-                (by.into(), What::Node(Event::Committed { index: index(at) }))
+                (by.into(), RecordKind::Node(Event::Committed { index: index(at) }))
             }
-            Short::Asked { by, to, id } => (by.into(), What::Asked { to, id: RequestId(id.into()) }),
+            Short::Asked { by, to, id } => (by.into(), RecordKind::Asked { to, id: RequestId(id.into()) }),
             Short::Answered { client, by, how, id } => {
-                (client.into(), What::Answered { by, id: RequestId(id.into()), how })
+                (client.into(), RecordKind::Answered { by, id: RequestId(id.into()), how })
             }
             Short::Overtaken { by, from, index: last, matched } => {
                 let why = Lateness::Overtaken { index: index(last), matched: index(matched) };
-                (by.into(), What::Node(Event::TooLate { from, why }))
+                (by.into(), RecordKind::Node(Event::TooLate { from, why }))
             }
             Short::Whole(index) => return self.whole.get(index as usize).map(|(_, record)| *record),
         };
         let message = message.map(|id| MessageId(id.get().into()));
-        Some(Record { at, subject: Some(subject), what, message })
+        Some(Record { at, subject: Some(subject), kind, message })
     }
 }
 
 impl Brief {
     /// The short form of a record, if its kind has one and its numbers fit.
     #[inline(never)]
-    fn of(&Record { at, subject, ref what, message }: &Record) -> Option<Self> {
+    fn of(&Record { at, subject, ref kind, message }: &Record) -> Option<Self> {
         let small = |number: u64| u32::try_from(number).ok();
         let message = match message {
             Some(MessageId(id)) => Some(NonZeroU32::new(small(id)?)?),
             None => None,
         };
-        let what = match (subject?, what) {
-            (Address::Replica(by), &What::Node(Event::Appended { first, last, term })) => {
+        let kind = match (subject?, kind) {
+            (Address::Replica(by), &RecordKind::Node(Event::Appended { first, last, term })) => {
                 let entries_before_last = u16::try_from(last.0.checked_sub(first.0)?).ok()?;
                 Short::Appended { by, entries_before_last, last: small(last.0)?, term: small(term.0)? }
             }
-            (Address::Replica(by), &What::Node(Event::Committed { index })) => {
+            (Address::Replica(by), &RecordKind::Node(Event::Committed { index })) => {
                 Short::Committed { by, index: small(index.0)? }
             }
             (
                 Address::Replica(by),
-                &What::Node(Event::TooLate { from, why: Lateness::Overtaken { index, matched } }),
+                &RecordKind::Node(Event::TooLate { from, why: Lateness::Overtaken { index, matched } }),
             ) => Short::Overtaken { by, from, index: small(index.0)?, matched: small(matched.0)? },
-            (Address::Client(by), &What::Asked { to, id }) => Short::Asked { by, to, id: small(id.0)? },
-            (Address::Client(client), &What::Answered { by, id, how }) => {
+            (Address::Client(by), &RecordKind::Asked { to, id }) => Short::Asked { by, to, id: small(id.0)? },
+            (Address::Client(client), &RecordKind::Answered { by, id, how }) => {
                 Short::Answered { client, by, how, id: small(id.0)? }
             }
             _ => return None,
         };
-        Some(Self { at, message, what })
+        Some(Self { at, message, kind })
     }
 }
 
@@ -216,9 +216,9 @@ mod tests {
 
     #[test]
     fn rare_records_are_found_by_their_numbers() {
-        let seldom = Record { at: Micros(3), subject: None, what: What::HealedAll, message: None };
-        let commit = What::Node(Event::Committed { index: LogIndex(1) });
-        let often = Record { subject: Some(Address::Replica(NodeId(0))), what: commit, ..seldom };
+        let seldom = Record { at: Micros(3), subject: None, kind: RecordKind::HealedAll, message: None };
+        let commit = RecordKind::Node(Event::Committed { index: LogIndex(1) });
+        let often = Record { subject: Some(Address::Replica(NodeId(0))), kind: commit, ..seldom };
         let mut trace = Trace::default();
         (0..1_000).for_each(|number| trace.push(if number % 100 == 7 { &seldom } else { &often }));
         let numbers = |stretch| trace.rare(stretch).map(|(number, _)| number).collect::<Vec<_>>();
@@ -231,10 +231,10 @@ mod tests {
     #[test]
     fn numbers_that_do_not_fit_the_short_form_are_kept() {
         let far = LogIndex(1 << 40);
-        let event = |first| What::Node(Event::Appended { first, last: far, term: Term(1) });
+        let event = |first| RecordKind::Node(Event::Appended { first, last: far, term: Term(1) });
         let subject = Some(Address::Replica(NodeId(0)));
-        let records = [event(far), event(LogIndex(1)), What::Node(Event::Committed { index: far })]
-            .map(|what| Record { at: Micros(3), subject, what, message: Some(MessageId(1 << 33)) });
+        let records = [event(far), event(LogIndex(1)), RecordKind::Node(Event::Committed { index: far })]
+            .map(|kind| Record { at: Micros(3), subject, kind, message: Some(MessageId(1 << 33)) });
         let mut trace = Trace::default();
         records.iter().for_each(|record| trace.push(record));
         assert!(trace.iter_from(0).eq(records));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::explain::answer::Reason;
 use crate::explain::laws::Law;
 use crate::raft::{Event, Message, Node, NodeId, NodeSet, Role, Rule, Term};
-use crate::sim::{Address, Body, Kind, MessageSummary, Record, What};
+use crate::sim::{Address, Body, Kind, MessageSummary, Record, RecordKind};
 
 use super::case::{Case, names, needed, tally};
 
@@ -166,7 +166,8 @@ fn refusals(case: Case<'_>, node: &Node, begun: usize) -> BTreeMap<NodeId, usize
 
 /// Whether a voter refuses this candidacy, not an earlier one whose requests arrived late.
 fn refuses(case: Case<'_>, record: &Record, candidate: &Node) -> bool {
-    let What::Node(Event::VoteRefused { to, .. } | Event::PreVoteRefused { to, .. }) = record.what else {
+    let RecordKind::Node(Event::VoteRefused { to, .. } | Event::PreVoteRefused { to, .. }) = record.kind
+    else {
         return false;
     };
     let request = case.cluster.past_messages().of(record);

@@ -8,7 +8,9 @@ use crate::explain::answer::{Moment, Reason};
 use crate::explain::laws::deciding_rule;
 use crate::measure::Measurement;
 use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, Term, majority_of};
-use crate::sim::{Address, Body, Cluster, Envelope, Happened, MessageSummary, Record, Replica, Trace, What};
+use crate::sim::{
+    Address, Body, Cluster, Envelope, Happened, MessageSummary, Record, RecordKind, Replica, Trace,
+};
 
 use super::past;
 
@@ -100,7 +102,7 @@ impl<'a> Case<'a> {
         (0..end).rev().filter_map(move |number| match self.trace.get(number)? {
             Record {
                 subject: Some(Address::Replica(by)),
-                what: What::Node(event @ (Event::Appended { .. } | Event::Committed { .. })),
+                kind: RecordKind::Node(event @ (Event::Appended { .. } | Event::Committed { .. })),
                 ..
             } => Some((number, by, event)),
             _ => None,
@@ -110,8 +112,10 @@ impl<'a> Case<'a> {
     /// Whether a replica ever lost entries, to a leader, in a crash or with its disk.
     pub(crate) fn has_lost(self, id: NodeId) -> bool {
         let loses = |record: &Record| {
-            matches!(record.what, What::Crashed { lost: 1.. } | What::Node(Event::Truncated { .. }))
-                || self.is_incident(record, id, |incident| incident.what.loses_entries())
+            matches!(
+                record.kind,
+                RecordKind::Crashed { lost: 1.. } | RecordKind::Node(Event::Truncated { .. })
+            ) || self.is_incident(record, id, |incident| incident.what.loses_entries())
         };
         self.last(|record| record.subject == Some(id.into()) && loses(record)).is_some()
     }
@@ -168,11 +172,11 @@ impl<'a> Case<'a> {
 
     /// The last record before `end` that cuts this link.
     pub(crate) fn cut_before(self, end: usize, from: NodeId, to: NodeId) -> Option<usize> {
-        self.last_before(end, |record| match record.what {
-            What::Link { from: one, to: other, cut: true, both_ways } => {
+        self.last_before(end, |record| match record.kind {
+            RecordKind::Link { from: one, to: other, cut: true, both_ways } => {
                 (one, other) == (from, to) || both_ways && (one, other) == (to, from)
             }
-            What::CutOff { side } => {
+            RecordKind::CutOff { side } => {
                 side.contains(from) != side.contains(to)
                     && !self.cluster.partitions_sparing((from, to)).any(|at| at == record.at)
             }
@@ -183,7 +187,8 @@ impl<'a> Case<'a> {
     /// The moment of a cut. A partition into several groups has one for each group that it cuts off.
     pub(crate) fn whole_cut(self, cut: usize) -> Vec<Moment> {
         let is_part = |number: &usize| {
-            matches!(self.what(*number), Some(What::CutOff { .. })) && self.at(*number) == self.at(cut)
+            matches!(self.record_kind(*number), Some(RecordKind::CutOff { .. }))
+                && self.at(*number) == self.at(cut)
         };
         if !is_part(&cut) {
             return self.moment(cut).into_iter().collect();
@@ -197,11 +202,11 @@ impl<'a> Case<'a> {
     pub(crate) fn unhealed(self, ends: (NodeId, NodeId), end: usize) -> Option<usize> {
         let (one, other) = ends;
         let cut = self.cut_before(end, one, other)?;
-        let heals = |record: &Record| match record.what {
-            What::Link { from, to, cut: false, both_ways } => {
+        let heals = |record: &Record| match record.kind {
+            RecordKind::Link { from, to, cut: false, both_ways } => {
                 (from, to) == ends || both_ways && (to, from) == ends
             }
-            What::HealedAll => true,
+            RecordKind::HealedAll => true,
             _ => false,
         };
         let regrouped =
@@ -236,9 +241,9 @@ impl<'a> Case<'a> {
         let newest = self.last(|record| {
             record.subject == Some(id.into())
                 && record.at <= at
-                && matches!(record.what, What::HeldUp { .. } | What::Crashed { .. })
+                && matches!(record.kind, RecordKind::HeldUp { .. } | RecordKind::Crashed { .. })
         })?;
-        matches!(self.trace.get(newest)?.what, What::HeldUp { until } if at < until).then_some(newest)
+        matches!(self.trace.get(newest)?.kind, RecordKind::HeldUp { until } if at < until).then_some(newest)
     }
 
     /// The matching message in flight between two replicas that arrives first.
@@ -323,7 +328,7 @@ impl<'a> Case<'a> {
     ) -> Option<usize> {
         let is_lost = |record: &Record| {
             record.subject == Some(from.into())
-                && matches!(record.what, What::Ended { to: receiver, .. } if receiver == to.into())
+                && matches!(record.kind, RecordKind::Ended { to: receiver, .. } if receiver == to.into())
                 && self.cluster.past_messages().of(record).is_some_and(&wanted)
         };
         self.trace.rare(numbers).rev().find(|(_, record)| is_lost(record)).map(|(number, _)| number)
@@ -340,8 +345,8 @@ impl<'a> Case<'a> {
     }
 
     /// What a record says.
-    pub(crate) fn what(self, number: usize) -> Option<What> {
-        self.trace.get(number).map(|record| record.what)
+    pub(crate) fn record_kind(self, number: usize) -> Option<RecordKind> {
+        self.trace.get(number).map(|record| record.kind)
     }
 
     /// The replica that a record is about.
@@ -355,7 +360,7 @@ impl<'a> Case<'a> {
     /// The record of a replica's last crash before record `end`.
     pub(crate) fn crash_before(self, end: usize, id: NodeId) -> Option<usize> {
         self.last_before(end, |record| {
-            record.subject == Some(id.into()) && matches!(record.what, What::Crashed { .. })
+            record.subject == Some(id.into()) && matches!(record.kind, RecordKind::Crashed { .. })
         })
     }
 
@@ -364,15 +369,15 @@ impl<'a> Case<'a> {
         // A configuration is gone if the replica restarted without its entry.
         let mut last_surviving = LogIndex(u64::MAX);
         for (number, record) in self.trace.rare(0..end).rev() {
-            match record.what {
+            match record.kind {
                 _ if record.subject != Some(id.into()) => {}
                 _ if self
                     .is_incident(record, id, |incident| matches!(incident.what, Happened::Rejoined(_))) =>
                 {
                     return (Configuration::default(), None);
                 }
-                What::Restarted { last, .. } => last_surviving = last_surviving.min(last),
-                What::Node(Event::Configured { index, configuration }) if index <= last_surviving => {
+                RecordKind::Restarted { last, .. } => last_surviving = last_surviving.min(last),
+                RecordKind::Node(Event::Configured { index, configuration }) if index <= last_surviving => {
                     return (configuration, Some(number));
                 }
                 _ => {}
@@ -394,8 +399,8 @@ fn first_between<'a>(
 
 /// Whether a record is such an event of this replica.
 pub(crate) fn event_of(who: NodeId, wanted: impl Fn(&Event) -> bool) -> impl Fn(&Record) -> bool {
-    move |record| match &record.what {
-        What::Node(event) => record.subject == Some(who.into()) && wanted(event),
+    move |record| match &record.kind {
+        RecordKind::Node(event) => record.subject == Some(who.into()) && wanted(event),
         _ => false,
     }
 }

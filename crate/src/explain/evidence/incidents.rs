@@ -3,7 +3,7 @@
 use crate::explain::answer::Reason;
 use crate::raft::{Configuration, Event, Log, Micros, NodeId, NodeSet, Rule};
 use crate::scenario::{Defence, Rate};
-use crate::sim::{Happened, Incident, Record, Replica, What};
+use crate::sim::{Happened, Incident, Record, RecordKind, Replica};
 
 use super::case::Case;
 
@@ -25,7 +25,7 @@ impl<'a> Case<'a> {
     pub(crate) fn lost_log(self, record: &Record) -> Option<&'a Log> {
         let id = self.cluster.incident(record).filter(|incident| incident.what.loses_entries())?.replica;
 
-        let What::Incident(number) = record.what else { return None };
+        let RecordKind::Incident(number) = record.kind else { return None };
         let earlier = self.cluster.incidents().iter().take(number);
         let losses = earlier.filter(|incident| incident.replica == id && incident.what.loses_entries());
         self.cluster.replica(id)?.lost_logs().get(losses.count())
@@ -107,8 +107,8 @@ impl<'a> Case<'a> {
             return self.node(id)?.is_joining().then(|| Reason::of(text).since(self.moment(loss)));
         }
 
-        let removal = self.first_between(loss..self.trace.len(), |record| match record.what {
-            What::Node(Event::ConfigurationCommitted { configuration, .. }) => {
+        let removal = self.first_between(loss..self.trace.len(), |record| match record.kind {
+            RecordKind::Node(Event::ConfigurationCommitted { configuration, .. }) => {
                 !configuration.members().contains(id)
             }
             _ => false,

@@ -2,7 +2,7 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Event, Micros, Node, NodeId, Role, Term};
-use crate::sim::{Happened, Incident, Kind, MessageSummary, Outcome, Record, Replica, What};
+use crate::sim::{Happened, Incident, Kind, MessageSummary, Outcome, Record, RecordKind, Replica};
 
 use super::case::{Case, event_of};
 
@@ -27,7 +27,7 @@ impl<'a> Case<'a> {
     pub(crate) fn later_win(self, term: Term, end: usize) -> Option<usize> {
         self.last_before(
             end,
-            |record| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won > term),
+            |record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { term: won, .. }) if won > term),
         )
     }
 
@@ -38,8 +38,8 @@ impl<'a> Case<'a> {
 
     /// The term that a replica led at this record, if any.
     pub(crate) fn led(self, who: NodeId, number: usize) -> Option<Term> {
-        let begins = |record: &Record| match record.what {
-            What::Node(Event::BecameLeader { term, .. }) => Some(term),
+        let begins = |record: &Record| match record.kind {
+            RecordKind::Node(Event::BecameLeader { term, .. }) => Some(term),
             _ => None,
         };
         let newest = self.last_before(number, |record| {
@@ -67,8 +67,8 @@ impl<'a> Case<'a> {
         });
         let at = self.at(number);
         let newest = self.last_before(number, |record| record.at.after(before) <= at && begins(record))?;
-        let followed = match self.trace.get(newest)?.what {
-            What::Node(Event::LearntLeader { leader, term }) => Some((leader, term)),
+        let followed = match self.trace.get(newest)?.kind {
+            RecordKind::Node(Event::LearntLeader { leader, term }) => Some((leader, term)),
             _ => None,
         };
         Some((newest, followed))
@@ -78,9 +78,9 @@ impl<'a> Case<'a> {
 /// Whether this record ends a leadership.
 pub(crate) const fn ends_leadership(record: &Record) -> bool {
     matches!(
-        record.what,
-        What::Crashed { .. }
-            | What::Node(
+        record.kind,
+        RecordKind::Crashed { .. }
+            | RecordKind::Node(
                 Event::BecameFollower { was: Role::Leader, .. }
                     | Event::LostQuorum { .. }
                     | Event::Resigned { .. }
@@ -147,7 +147,7 @@ struct Leadership<'a> {
 
 impl<'a> Leadership<'a> {
     fn before(case: Case<'a>, next: usize) -> Option<Self> {
-        let elected = |record: &Record| matches!(record.what, What::Node(Event::BecameLeader { .. }));
+        let elected = |record: &Record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. }));
         let begun = case.last_before(next, elected)?;
         Some(Self { case, who: case.subject(begun)?, begun, next, winner: case.subject(next) })
     }
@@ -183,10 +183,10 @@ impl<'a> Leadership<'a> {
         };
 
         // A leader that never heard of the next one is still its predecessor.
-        let text = match (case.what(end)?, end < self.next) {
-            (What::Crashed { .. }, true) => format!("Earlier, {who} was the leader until it crashed."),
+        let text = match (case.record_kind(end)?, end < self.next) {
+            (RecordKind::Crashed { .. }, true) => format!("Earlier, {who} was the leader until it crashed."),
             (_, true) => format!("{}{by}", description.text),
-            (What::Node(Event::BecameFollower { .. }), false) => {
+            (RecordKind::Node(Event::BecameFollower { .. }), false) => {
                 format!("Earlier, {who} was the leader, and found out only later: {}{by}", description.text)
             }
             (_, false) => {
@@ -267,7 +267,8 @@ impl<'a> Leadership<'a> {
     /// The cuts and crashes that kept others from answering a leader that stepped down for lack of a quorum.
     fn out_of_reach(self, end: usize) -> Vec<Reason> {
         let Self { case, who, .. } = self;
-        let Some(Record { what: What::Node(Event::LostQuorum { answered, .. }), .. }) = case.trace.get(end)
+        let Some(Record { kind: RecordKind::Node(Event::LostQuorum { answered, .. }), .. }) =
+            case.trace.get(end)
         else {
             return Vec::new();
         };
@@ -280,9 +281,9 @@ impl<'a> Leadership<'a> {
             if case.at(lost).after(timeout).after(latency) < case.at(end) {
                 return None;
             }
-            match case.what(lost)? {
-                What::Ended { how: Outcome::Down, .. } => case.crash_before(lost, to),
-                What::Ended { how: Outcome::Cut, .. } => case.blocking_cut(lost, from, to),
+            match case.record_kind(lost)? {
+                RecordKind::Ended { how: Outcome::Down, .. } => case.crash_before(lost, to),
+                RecordKind::Ended { how: Outcome::Cut, .. } => case.blocking_cut(lost, from, to),
                 _ => Some(lost),
             }
         };
@@ -311,7 +312,7 @@ impl<'a> Leadership<'a> {
         let rivals =
             [self.winner, deposed_by].map(|rival| rival.filter(|&rival| rival != who).map(Into::into));
         let stood = case.first_between(begun..next, |record| {
-            matches!(record.what, What::Node(Event::BecameCandidate { .. }))
+            matches!(record.kind, RecordKind::Node(Event::BecameCandidate { .. }))
                 && rivals.contains(&record.subject)
                 && waited(record.at).is_some()
         })?;
@@ -327,7 +328,7 @@ impl<'a> Leadership<'a> {
     fn not_answered(self) -> Vec<Reason> {
         let Self { case, who, .. } = self;
         let Some(end) = self.end() else { return Vec::new() };
-        let Some(Record { at, what: What::Node(Event::LostQuorum { answered, .. }), .. }) =
+        let Some(Record { at, kind: RecordKind::Node(Event::LostQuorum { answered, .. }), .. }) =
             case.trace.get(end)
         else {
             return Vec::new();

@@ -1,7 +1,7 @@
 //! Quotes a record in the past tense. The trace's own sentences are in the present, and stored goals depend on them.
 
 use crate::raft::Event;
-use crate::sim::{Cluster, Happened, Noticed, Record, What, describe};
+use crate::sim::{Cluster, Happened, NoticeKind, Record, RecordKind, describe};
 
 /// The trace's verbs whose past ends in "ed" in place of their "s" or "es".
 const REGULAR_VERBS: &str = "accepts acknowledges answers appends asks changes compacts conflicts contains \
@@ -15,23 +15,23 @@ pub(crate) fn quote(record: &Record, cluster: &Cluster) -> String {
         return text;
     }
 
-    match record.what {
-        What::Node(Event::LostQuorum { term, .. }) => {
+    match record.kind {
+        RecordKind::Node(Event::LostQuorum { term, .. }) => {
             let who = record.subject.map_or_default(|who| who.to_string());
             format!("{who} stepped down in term {term}, because no majority answered it in time")
         }
         // The rest of this sentence is a client's text.
-        What::Node(Event::Appended { .. }) => text.replacen("appends", "appended", 1),
+        RecordKind::Node(Event::Appended { .. }) => text.replacen("appends", "appended", 1),
         // These are labels of settings and buttons, with the user's names for regions.
-        What::Tuned { .. } => text,
-        What::Notice(_) if is_label(record, cluster) => text,
+        RecordKind::Tuned { .. } => text,
+        RecordKind::Notice(_) if is_label(record, cluster) => text,
         _ => in_past_tense(&text),
     }
 }
 
 /// Whether the record's sentence describes the present too.
 fn lasts(record: &Record, cluster: &Cluster) -> bool {
-    if let What::HeldUp { until } = record.what {
+    if let RecordKind::HeldUp { until } = record.kind {
         return cluster.now() < until;
     }
 
@@ -44,7 +44,7 @@ fn lasts(record: &Record, cluster: &Cluster) -> bool {
 fn is_label(record: &Record, cluster: &Cluster) -> bool {
     cluster
         .notice(record)
-        .is_some_and(|notice| matches!(notice.what, Noticed::Acted(_) | Noticed::Ordered(_)))
+        .is_some_and(|notice| matches!(notice.kind, NoticeKind::Acted(_) | NoticeKind::Ordered(_)))
 }
 
 fn in_past_tense(text: &str) -> String {

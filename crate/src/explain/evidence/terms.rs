@@ -3,7 +3,7 @@
 //! The term's number is not enough: several replicas can start the same term without hearing of each other.
 
 use crate::raft::{Event, Micros, NodeId, Term};
-use crate::sim::{Address, What};
+use crate::sim::{Address, RecordKind};
 
 use super::case::Case;
 
@@ -16,14 +16,16 @@ impl Case<'_> {
                 continue;
             }
 
-            match record.what {
-                What::Node(Event::BecameCandidate { term: own }) if own == term => return Some(number),
+            match record.kind {
+                RecordKind::Node(Event::BecameCandidate { term: own }) if own == term => return Some(number),
                 // A candidate also becomes a follower within its term, so there may be an earlier record.
-                What::Node(Event::BecameFollower { term: own, .. }) if own == term => earliest = Some(number),
+                RecordKind::Node(Event::BecameFollower { term: own, .. }) if own == term => {
+                    earliest = Some(number);
+                }
                 // The term came from the disk, so the replica entered it before this restart.
-                What::Restarted { term: own, .. } if own == term => earliest = None,
-                What::Node(Event::BecameCandidate { .. } | Event::BecameFollower { .. })
-                | What::Restarted { .. }
+                RecordKind::Restarted { term: own, .. } if own == term => earliest = None,
+                RecordKind::Node(Event::BecameCandidate { .. } | Event::BecameFollower { .. })
+                | RecordKind::Restarted { .. }
                     if earliest.is_some() =>
                 {
                     break;
@@ -37,9 +39,9 @@ impl Case<'_> {
     /// The candidacy whose term reached a replica in record `number`, and made it a follower.
     pub(crate) fn origin_of_term(self, mut number: usize) -> Option<usize> {
         loop {
-            let term = match self.trace.get(number)?.what {
-                What::Node(Event::BecameCandidate { .. }) => return Some(number),
-                What::Node(Event::BecameFollower { term, .. }) => term,
+            let term = match self.trace.get(number)?.kind {
+                RecordKind::Node(Event::BecameCandidate { .. }) => return Some(number),
+                RecordKind::Node(Event::BecameFollower { term, .. }) => term,
                 _ => return None,
             };
 

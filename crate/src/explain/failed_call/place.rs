@@ -11,7 +11,7 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::trouble::part::Part;
 use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
-use crate::sim::{Address, Body, Envelope, Exchange, Kind, Outcome, Record, Reply, Wait, What};
+use crate::sim::{Address, Body, Envelope, Exchange, Kind, Outcome, Record, RecordKind, Reply, Wait};
 
 use super::Call;
 use super::replay::{Attempt, Replay};
@@ -251,19 +251,19 @@ impl Scene<'_> {
             let answers = || case.cluster.past_messages().of(record)?.answers;
             record.message == Some(attempt.message) || answers() == Some(attempt.id)
         };
-        let lost_message = later().find_map(|(number, record)| match record.what {
-            What::Ended { kind: Kind::Request | Kind::Answer, how, .. } if is_its_message(record) => {
+        let lost_message = later().find_map(|(number, record)| match record.kind {
+            RecordKind::Ended { kind: Kind::Request | Kind::Answer, how, .. } if is_its_message(record) => {
                 Some((number, stopped_by(how, exchange, attempt)))
             }
             _ => None,
         });
         let forgotten = || {
-            later().find_map(|(number, record)| match record.what {
+            later().find_map(|(number, record)| match record.kind {
                 _ if record.subject != Some(to.into()) => None,
-                What::Crashed { .. } => {
+                RecordKind::Crashed { .. } => {
                     Some((number, (format!("{to} crashed before it answered"), Some(Part::Restart(to)))))
                 }
-                What::Node(Event::Installed { .. }) => {
+                RecordKind::Node(Event::Installed { .. }) => {
                     Some((number, (format!("{to} dropped the request when it installed a snapshot"), None)))
                 }
                 _ => None,
@@ -376,7 +376,7 @@ impl Scene<'_> {
     /// What became of the last leader.
     fn last_leader(&self) -> (End, Vec<Moment>) {
         let case = self.case;
-        let won = case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
+        let won = case.last(|record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. })));
         let Some((won, id)) = won.and_then(|won| Some((won, case.subject(won)?))) else {
             return (("The cluster had yet to elect its first leader".into(), None), Vec::new());
         };
@@ -392,13 +392,14 @@ impl Scene<'_> {
             return ((format!("The leader {id} {state}"), Some(named)), self.faults());
         };
 
-        let how = match case.what(end) {
-            Some(What::Crashed { .. }) => "had crashed",
-            Some(What::Node(Event::LostQuorum { .. })) => "had lost its majority and stepped down",
-            Some(What::Node(Event::Resigned { .. })) => "had stepped down",
+        let how = match case.record_kind(end) {
+            Some(RecordKind::Crashed { .. }) => "had crashed",
+            Some(RecordKind::Node(Event::LostQuorum { .. })) => "had lost its majority and stepped down",
+            Some(RecordKind::Node(Event::Resigned { .. })) => "had stepped down",
             _ => "had stepped down for a later term",
         };
-        let named = matches!(case.what(end), Some(What::Crashed { .. })).then_some(Part::Restart(id));
+        let named =
+            matches!(case.record_kind(end), Some(RecordKind::Crashed { .. })).then_some(Part::Restart(id));
         ((format!("{id} {how}"), named), case.moment(end).into_iter().collect())
     }
 
@@ -527,10 +528,11 @@ impl Scene<'_> {
         let records = self.case.trace.rare(self.case.since(0)).rev();
         let mut recent = records.take_while(|(_, record)| record.at >= self.since);
 
-        recent.find_map(|(number, record)| match (record.subject?, record.what) {
-            (from, What::Ended { kind: Kind::Append | Kind::Heartbeat | Kind::AppendAnswer, to, .. }) => {
-                is_between([from, to], leader, followers).then_some(number)
-            }
+        recent.find_map(|(number, record)| match (record.subject?, record.kind) {
+            (
+                from,
+                RecordKind::Ended { kind: Kind::Append | Kind::Heartbeat | Kind::AppendAnswer, to, .. },
+            ) => is_between([from, to], leader, followers).then_some(number),
             _ => None,
         })
     }

@@ -5,7 +5,7 @@ use crate::explain::evidence::case::{Case, names, tally};
 use crate::explain::evidence::copies::EntryId;
 use crate::explain::laws::Law;
 use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, Rule};
-use crate::sim::{Address, Record, Replica, What};
+use crate::sim::{Address, Record, RecordKind, Replica};
 
 /// The entry is committed, whether the replica knows it or not.
 pub(super) fn committed(
@@ -38,8 +38,9 @@ pub(super) fn committed(
 
 /// The restart in which a replica forgot that an entry is committed. `first_commit` is a record's number.
 fn forgotten(case: Case<'_>, id: NodeId, index: LogIndex, first_commit: usize) -> Option<Reason> {
-    let restarts =
-        |record: &Record| record.subject == Some(id.into()) && matches!(record.what, What::Restarted { .. });
+    let restarts = |record: &Record| {
+        record.subject == Some(id.into()) && matches!(record.kind, RecordKind::Restarted { .. })
+    };
 
     let mut since_commit =
         case.writes_and_commits(case.last(restarts)?).take_while(|&(number, ..)| number >= first_commit);
@@ -55,7 +56,7 @@ fn forgotten(case: Case<'_>, id: NodeId, index: LogIndex, first_commit: usize) -
 /// Why the commit in this record lasts. Copies on a majority are not the reason: Figure 8 overwrites those.
 fn why_safe(case: Case<'_>, commit: usize) -> Option<Reason> {
     let law = Law::LeaderCompleteness.quote(case.cluster)?;
-    let What::Node(Event::Committed { index }) = case.what(commit)? else { return None };
+    let RecordKind::Node(Event::Committed { index }) = case.record_kind(commit)? else { return None };
     let leader = case.subject(commit)?;
     let term = case.led(leader, commit)?;
 

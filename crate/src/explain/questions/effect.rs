@@ -6,7 +6,7 @@ use crate::explain::laws::Law;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Effect, Op};
 use crate::raft::{LogIndex, Payload, Rule};
-use crate::sim::{Exchange, Handled, Kind, Reply, What};
+use crate::sim::{Exchange, Handled, Kind, RecordKind, Reply};
 
 /// The reason that a write was applied more than once.
 pub(super) fn twice(case: Case<'_>, write: &Exchange) -> Option<Reason> {
@@ -88,7 +88,7 @@ fn only_index(case: Case<'_>, exchange: &Exchange) -> Option<LogIndex> {
 fn applied_at(case: Case<'_>, write: &Exchange) -> Vec<LogIndex> {
     let is_duplicated = case
         .last(|record| {
-            matches!(record.what, What::Handled { kind: Kind::Request, how: Handled::Duplicated, .. })
+            matches!(record.kind, RecordKind::Handled { kind: Kind::Request, how: Handled::Duplicated, .. })
         })
         .is_some();
     let may_repeat = write.has_timed_out() || is_duplicated;
@@ -128,6 +128,6 @@ fn applied(case: Case<'_>, index: LogIndex, wanted: impl Fn(&Op) -> bool) -> Opt
 /// Whether the command of a session at this index was carried out. A repeat is not (§8).
 pub(super) fn is_done_in_session(case: Case<'_>, wanted: LogIndex) -> bool {
     let is_done =
-        |what| matches!(what, What::InSession { effect: Effect::Done(..), index } if index == wanted);
-    case.last(|record| is_done(record.what)).is_some()
+        |kind| matches!(kind, RecordKind::InSession { effect: Effect::Done(..), index } if index == wanted);
+    case.last(|record| is_done(record.kind)).is_some()
 }

@@ -8,7 +8,7 @@ use crate::explain::evidence::leadership::ends_leadership;
 use crate::explain::laws::Law;
 use crate::explain::words::entry_text;
 use crate::raft::{Entry, Event, LogIndex, Node, NodeId, NodeSet, Rule};
-use crate::sim::{Replica, What};
+use crate::sim::{RecordKind, Replica};
 
 use super::committed::{committed, held};
 use super::leader::{self, deposed};
@@ -67,7 +67,7 @@ fn ambiguous(case: Case<'_>, replica: &Replica, index: LogIndex, own: &Entry) ->
     }
 
     let wins = case.trace.rare(case.since(0)).filter(
-        |(_, record)| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won == term),
+        |(_, record)| matches!(record.kind, RecordKind::Node(Event::BecameLeader { term: won, .. }) if won == term),
     );
     let wins: Vec<_> = wins.filter_map(|(number, _)| case.moment(number)).collect();
 
@@ -125,14 +125,15 @@ fn left_uncommitted(case: Case<'_>, EntryId { term, .. }: EntryId) -> Option<Rea
     }
 
     let won = case.last(
-        |record| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won == term),
+        |record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { term: won, .. }) if won == term),
     )?;
     let id = case.subject(won)?;
     let end = case.first_between(case.since(won), |record| {
         record.subject == Some(id.into()) && ends_leadership(record)
     })?;
 
-    let ended = if matches!(case.what(end)?, What::Crashed { .. }) { "crashed" } else { "stepped down" };
+    let ended =
+        if matches!(case.record_kind(end)?, RecordKind::Crashed { .. }) { "crashed" } else { "stepped down" };
     let text =
         format!("{id} created it as leader of term {term}, but {ended} before it had counted enough copies.");
     Some(Reason::of(text).since(case.moment(end)))
@@ -177,19 +178,19 @@ fn gone(case: Case<'_>, id: NodeId, index: LogIndex) -> Option<usize> {
 
     let mut fault = None;
     for (number, record) in case.trace.rare(case.since(written)) {
-        match record.what {
+        match record.kind {
             _ if record.subject != Some(id.into()) => {}
-            What::Node(Event::Truncated { from, .. }) if from <= index => return Some(number),
-            What::Node(Event::Installed { index: last, kept, .. }) if last.0 + kept < index.0 => {
+            RecordKind::Node(Event::Truncated { from, .. }) if from <= index => return Some(number),
+            RecordKind::Node(Event::Installed { index: last, kept, .. }) if last.0 + kept < index.0 => {
                 return Some(number);
             }
-            What::Restarted { last, .. } if last < index => break,
+            RecordKind::Restarted { last, .. } if last < index => break,
             // The entry survived that fault.
-            What::Restarted { .. } => fault = None,
-            What::Crashed { lost: 1.. } => fault = Some(number),
+            RecordKind::Restarted { .. } => fault = None,
+            RecordKind::Crashed { lost: 1.. } => fault = Some(number),
             // An older entry at this index may have outlasted the crash, until the rest of the torn write removed it.
             // The trace does not say, so no cause is named.
-            What::TornTailCut { kept: 1.. } if case.wrote(id, index, written).is_some() => fault = None,
+            RecordKind::TornTailCut { kept: 1.. } if case.wrote(id, index, written).is_some() => fault = None,
             // A lost disk is not to blame for an entry that never reached it.
             _ if case.lost_log(record).is_some_and(|log| index <= log.last_index()) => {
                 fault = Some(number);

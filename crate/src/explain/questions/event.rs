@@ -5,7 +5,7 @@ use crate::explain::evidence::case::Case;
 use crate::explain::evidence::leadership;
 use crate::explain::laws::Law;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, Node, NodeId, Role, Rule};
-use crate::sim::{Address, ClientId, Record, RequestId, What};
+use crate::sim::{Address, ClientId, Record, RecordKind, RequestId};
 
 use super::{entry, host, late, leader, message, request, standing, vote};
 
@@ -24,11 +24,11 @@ enum Cause {
 
 impl Cause {
     const fn of(record: &Record) -> Option<Self> {
-        if let What::Incident(incident) = record.what {
+        if let RecordKind::Incident(incident) = record.kind {
             return Some(Self::Host(incident));
         }
-        Some(match (record.subject, record.what) {
-            (Some(Address::Replica(who)), What::Node(event)) => match event {
+        Some(match (record.subject, record.kind) {
+            (Some(Address::Replica(who)), RecordKind::Node(event)) => match event {
                 Event::BecameCandidate { .. }
                 | Event::BecamePreCandidate { .. }
                 | Event::HeardNoLeader { .. } => Self::Standing(who),
@@ -44,10 +44,12 @@ impl Cause {
                 Event::TooLate { from, why } => Self::Lateness(who, from, why),
                 _ => return None,
             },
-            (_, What::Ended { .. }) => Self::Message,
+            (_, RecordKind::Ended { .. }) => Self::Message,
             (
                 Some(Address::Client(who)),
-                What::Asked { id, .. } | What::Answered { id, .. } | What::OutOfPatience { id },
+                RecordKind::Asked { id, .. }
+                | RecordKind::Answered { id, .. }
+                | RecordKind::OutOfPatience { id },
             ) => Self::Request(who, id),
             _ => return None,
         })
@@ -85,7 +87,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         },
         Some(Cause::Commit(id, index)) => {
             // The entry's present state no longer explains why it was held back.
-            if let What::Node(Event::HeldBack { .. }) = record.what
+            if let RecordKind::Node(Event::HeldBack { .. }) = record.kind
                 && (case.committed_term(index).is_some()
                     || case.leader().map(Node::term) != case.led(id, number))
             {
@@ -108,7 +110,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
 
 /// The law behind a follower's rejection or replacement of entries (§5.3).
 fn log_repair(case: Case<'_>, record: &Record) -> Option<Reason> {
-    let What::Node(event) = record.what else { return None };
+    let RecordKind::Node(event) = record.kind else { return None };
     let (law, rule) = match event {
         Event::AppendRefused {
             why: AppendRefusal::Missing { .. } | AppendRefusal::Mismatch { .. }, ..
@@ -121,7 +123,7 @@ fn log_repair(case: Case<'_>, record: &Record) -> Option<Reason> {
 
 /// The leader from which a follower got its commit index.
 fn learnt(case: Case<'_>, id: NodeId, number: usize) -> Option<Reason> {
-    let What::Node(Event::Committed { .. }) = case.trace.get(number)?.what else { return None };
+    let RecordKind::Node(Event::Committed { .. }) = case.trace.get(number)?.kind else { return None };
     let (_, followed) = case.followed(id, number, Micros::ZERO)?;
     let (leader, term) = followed?;
     let text = format!("{id} took its commit index from {leader}, which it followed in term {term}.");

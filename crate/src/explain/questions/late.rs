@@ -4,7 +4,7 @@ use crate::explain::answer::Reason;
 use crate::explain::evidence::case::Case;
 use crate::explain::evidence::leadership::ends_leadership;
 use crate::raft::{Event, Lateness, NodeId};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 /// Compares what the message is about with the state in which it arrived.
 pub(super) fn reason(case: Case<'_>, number: usize, (who, from): (NodeId, NodeId), why: Lateness) -> Reason {
@@ -46,5 +46,5 @@ pub(super) fn reason(case: Case<'_>, number: usize, (who, from): (NodeId, NodeId
 fn was_deposed(case: Case<'_>, who: NodeId, before: usize) -> bool {
     let end =
         case.last_before(before, |record| record.subject == Some(who.into()) && ends_leadership(record));
-    matches!(end.and_then(|end| case.what(end)), Some(What::Node(Event::BecameFollower { .. })))
+    matches!(end.and_then(|end| case.record_kind(end)), Some(RecordKind::Node(Event::BecameFollower { .. })))
 }

@@ -12,7 +12,7 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::trouble::lasting;
 use crate::explain::words::Tense;
 use crate::raft::{Event, Micros, Node, NodeId, NodeSet, Role, Rule, Rules, Term};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 pub(super) fn explain(case: Case<'_>) -> Answer {
     let diagnosis = Diagnosis::of(case.cluster, case.trace);
@@ -77,7 +77,9 @@ pub(super) fn replaced(case: Case<'_>, node: &Node) -> Option<Reason> {
 
 /// The votes that won the election in this record.
 pub(super) fn won(case: Case<'_>, elected: usize) -> Option<Reason> {
-    let What::Node(Event::BecameLeader { term, votes }) = case.trace.get(elected)?.what else { return None };
+    let RecordKind::Node(Event::BecameLeader { term, votes }) = case.trace.get(elected)?.kind else {
+        return None;
+    };
     let winner = case.subject(elected)?;
     let (configuration, _) = case.configuration_at(winner, elected);
     let has_voted = |voter| {

@@ -3,7 +3,7 @@
 use crate::explain::answer::{Answer, Reason};
 use crate::explain::evidence::case::Case;
 use crate::raft::NodeId;
-use crate::sim::{Address, Envelope, MessageId, Outcome, What};
+use crate::sim::{Address, Envelope, MessageId, Outcome, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
     let post = case.cluster.post();
@@ -18,16 +18,15 @@ pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
         };
     }
     // An action that came too late for a message did nothing to it.
-    let records =
-        case.trace.iter_from(0).enumerate().filter(|(_, record)| {
-            record.message == Some(message) && !matches!(record.what, What::MessageGone)
-        });
+    let records = case.trace.iter_from(0).enumerate().filter(|(_, record)| {
+        record.message == Some(message) && !matches!(record.kind, RecordKind::MessageGone)
+    });
     let numbers: Vec<usize> = records.map(|(number, _)| number).collect();
     if let Some(end) = numbers.iter().find_map(|&number| ended(case, number)) {
         return end;
     }
     let came_of_it = |number: &&usize| {
-        !matches!(case.trace.get(**number).map(|record| record.what), Some(What::Handled { .. }))
+        !matches!(case.trace.get(**number).map(|record| record.kind), Some(RecordKind::Handled { .. }))
     };
     let Some(first) = numbers.iter().find(came_of_it) else {
         return Answer::of("It arrived and caused no event.")
@@ -70,7 +69,7 @@ fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
 /// How the message ended, if this record says so.
 pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     let record = case.trace.get(number)?;
-    let What::Ended { to, how, .. } = record.what else { return None };
+    let RecordKind::Ended { to, how, .. } = record.kind else { return None };
     let description = case.describe(number);
     let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     let ends = match (record.subject, to) {

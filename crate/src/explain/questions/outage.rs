@@ -10,7 +10,7 @@ use crate::explain::trouble::lasting;
 use crate::explain::words::{Tense, sentence};
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
 use crate::raft::{Event, Micros, NodeId};
-use crate::sim::{ClientId, Exchange, Happened, Incident, What};
+use crate::sim::{ClientId, Exchange, Happened, Incident, RecordKind};
 
 use super::{leader, request};
 
@@ -90,8 +90,9 @@ fn describe(case: Case<'_>, failover: &Failover) -> Reason {
     let Some(until) = failover.until else {
         return Reason::of(format!("{loss}, and nobody has been elected since."));
     };
-    let elected = case
-        .last(|record| record.at == until && matches!(record.what, What::Node(Event::BecameLeader { .. })));
+    let elected = case.last(|record| {
+        record.at == until && matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. }))
+    });
 
     Reason::of(format!("{loss}, and the next one was elected {} later.", ms(failover.length())))
         .since(elected.and_then(|elected| case.moment(elected)))
@@ -131,7 +132,7 @@ fn earlier_faults(case: Case<'_>, at: Micros) -> Option<Reason> {
 
     let crash = |id: NodeId| {
         let restart = case.last_before(end, |record| {
-            record.subject == Some(id.into()) && matches!(record.what, What::Restarted { .. })
+            record.subject == Some(id.into()) && matches!(record.kind, RecordKind::Restarted { .. })
         });
         case.crash_before(end, id).filter(|&crash| Some(crash) > restart)
     };

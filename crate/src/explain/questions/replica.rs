@@ -5,7 +5,7 @@ use crate::explain::evidence::candidacy;
 use crate::explain::evidence::case::{Case, configuration_of, names};
 use crate::explain::evidence::leadership::ends_leadership;
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Progress, Role, Rule};
-use crate::sim::{Replica, What};
+use crate::sim::{RecordKind, Replica};
 
 use super::entry::of_earlier_term_only;
 use super::host;
@@ -106,17 +106,17 @@ fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
         format!("runs out at {due} ms unless it hears from a leader or grants a vote first; then {next}");
     // A user's action precedes everything else at the same time, except the start.
     let is_later = |&number: &usize| set < case.at(number) || set == Micros::ZERO;
-    let by_hand = case.last(|record| matches!(record.what, What::TimersSet { .. })).filter(is_later);
+    let by_hand = case.last(|record| matches!(record.kind, RecordKind::TimersSet { .. })).filter(is_later);
     if let Some(by_hand) = by_hand {
         return Reason::of(format!("Its election timer was set manually, and {end}."))
             .since(case.moment(by_hand));
     }
     let learnt = case.last(|record| {
-        let sets_timer = match record.what {
-            What::Node(
+        let sets_timer = match record.kind {
+            RecordKind::Node(
                 Event::LearntLeader { .. } | Event::VoteGranted { .. } | Event::BecamePreCandidate { .. },
             )
-            | What::Restarted { .. } => true,
+            | RecordKind::Restarted { .. } => true,
             _ => ends_leadership(record),
         };
         record.subject == Some(id.into()) && sets_timer

@@ -8,7 +8,9 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::words::{op_of, outcome_text, request_text};
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, Event, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Role, Rule};
-use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Reply, RequestId, Wait, What};
+use crate::sim::{
+    Address, Answered, Body, ClientId, Exchange, Kind, Record, RecordKind, Reply, RequestId, Wait,
+};
 
 use super::{entry, leader, replica, served};
 
@@ -108,11 +110,11 @@ pub(super) fn history_index_of(case: Case<'_>, client: ClientId, mut id: Request
         }
         // A retry is recorded right after its cause.
         id = (0..case.trace.len()).rev().find_map(|number| match case.trace.get(number)? {
-            Record { subject, what: What::Asked { id: next, .. }, message, .. } if subject == who => {
+            Record { subject, kind: RecordKind::Asked { id: next, .. }, message, .. } if subject == who => {
                 let before = case.trace.get(number.checked_sub(1)?)?;
                 let leads_on = matches!(
-                    before.what,
-                    What::Answered { id: of, how: Answered::Redirect, .. } | What::OutOfPatience { id: of } if of == id
+                    before.kind,
+                    RecordKind::Answered { id: of, how: Answered::Redirect, .. } | RecordKind::OutOfPatience { id: of } if of == id
                 );
                 (before.subject == who && before.message == message && leads_on).then_some(next)
             }
@@ -132,7 +134,7 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
         && steps.len() < MAX_STEPS
     {
         let asks = |record: &Record| {
-            record.subject == who && matches!(record.what, What::Asked { id: asked, .. } if asked == id)
+            record.subject == who && matches!(record.kind, RecordKind::Asked { id: asked, .. } if asked == id)
         };
         let Some(asked) = case.any_before(case.trace.len(), asks) else { break };
         steps.push(asked);
@@ -140,10 +142,11 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
         else {
             break;
         };
-        let (number, Record { subject, what, message, .. }) = before;
+        let (number, Record { subject, kind, message, .. }) = before;
         if case.trace.get(asked).is_some_and(|request| request.message == message)
             && subject == who
-            && let What::Answered { id, how: Answered::Redirect, .. } | What::OutOfPatience { id } = what
+            && let RecordKind::Answered { id, how: Answered::Redirect, .. } | RecordKind::OutOfPatience { id } =
+                kind
             && !is_last_request(case, id)
         {
             steps.push(number);
@@ -162,11 +165,11 @@ fn is_last_request(case: Case<'_>, id: RequestId) -> bool {
 
 /// Why a client had to retry.
 fn step(case: Case<'_>, exchange: &Exchange, number: usize) -> Vec<Reason> {
-    match case.trace.get(number).map(|record| record.what) {
-        Some(What::Answered { by, id, how: Answered::Redirect }) => {
+    match case.trace.get(number).map(|record| record.kind) {
+        Some(RecordKind::Answered { by, id, how: Answered::Redirect }) => {
             redirected(case, exchange, (by, id), number)
         }
-        Some(What::OutOfPatience { .. }) => vec![case.describe(number)],
+        Some(RecordKind::OutOfPatience { .. }) => vec![case.describe(number)],
         _ => Vec::new(),
     }
 }
@@ -203,8 +206,8 @@ fn redirected(
     };
     let known = known.filter(|&known| !is_ambiguous(known));
 
-    let text = match known.and_then(|known| case.what(known)) {
-        Some(What::Node(Event::LearntLeader { leader, term })) => {
+    let text = match known.and_then(|known| case.record_kind(known)) {
+        Some(RecordKind::Node(Event::LearntLeader { leader, term })) => {
             format!("{by} redirected {client} to {leader}, which it followed in term {term}.")
         }
         _ if redirect.leader == Some(by) => {
@@ -224,8 +227,10 @@ fn gave_way(
     (by, id): (NodeId, RequestId),
     answered: usize,
 ) -> Option<Reason> {
-    let asked = case
-        .any_before(answered, |record| matches!(record.what, What::Asked { id: asked, .. } if asked == id))?;
+    let asked = case.any_before(
+        answered,
+        |record| matches!(record.kind, RecordKind::Asked { id: asked, .. } if asked == id),
+    )?;
     let replica = case.cluster.replica(by)?;
 
     // An entry does not name its request. So if an equal operation was pending too, it could be that one's.
@@ -240,7 +245,7 @@ fn gave_way(
     }
 
     let entry = |number: usize| match case.trace.get(number)? {
-        Record { subject, what: What::Node(Event::Appended { last, term, .. }), .. }
+        Record { subject, kind: RecordKind::Node(Event::Appended { last, term, .. }), .. }
             if subject == Some(by.into()) =>
         {
             let Payload::Command(command) = &replica.entry_ever(last, term)?.payload else { return None };
@@ -278,7 +283,7 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
     ));
     let last = case.any_before(case.trace.len(), |record| {
         let Some((id, _)) = exchange.last_request() else { return false };
-        record.at == at && matches!(record.what, What::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
+        record.at == at && matches!(record.kind, RecordKind::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
     });
     let moment = last.and_then(|last| case.moment(last));
     match reply {
@@ -430,15 +435,15 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
     let message = Some(exchange.last_message());
     let first = (asked..case.trace.len())
         .filter_map(|number| Some((number, case.trace.get(number)?)))
-        .find(|(_, record)| record.message == message && !matches!(record.what, What::Handled { .. }));
-    if let Some((end, Record { what: What::Ended { .. }, .. })) = first {
+        .find(|(_, record)| record.message == message && !matches!(record.kind, RecordKind::Handled { .. }));
+    if let Some((end, Record { kind: RecordKind::Ended { .. }, .. })) = first {
         return Some(case.describe(end));
     }
 
     // The request arrived, so either its answer was lost or the replica forgot it.
     let (id, _) = exchange.last_request()?;
     let lost_answer = case.first_between(case.since(asked), |record| {
-        matches!(record.what, What::Ended { kind: Kind::Answer, .. })
+        matches!(record.kind, RecordKind::Ended { kind: Kind::Answer, .. })
             && case.cluster.past_messages().of(record).is_some_and(|message| message.answers == Some(id))
     });
     if let Some(lost_answer) = lost_answer {
@@ -447,9 +452,9 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
 
     let arrived = first.map(|(arrived, _)| arrived);
     let entry = first.and_then(|(_, record)| record.entries()).map(|(index, _)| index);
-    let forgets = |record: &Record| match record.what {
-        What::Crashed { .. } => true,
-        What::Node(Event::Installed { index, .. }) => entry.is_none_or(|entry| entry <= index),
+    let forgets = |record: &Record| match record.kind {
+        RecordKind::Crashed { .. } => true,
+        RecordKind::Node(Event::Installed { index, .. }) => entry.is_none_or(|entry| entry <= index),
         _ => false,
     };
     let since = case.trace.rare(case.since(arrived.unwrap_or(asked)));
@@ -457,15 +462,15 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
     let (end, record) = ends.next()?;
 
     // Without a record of the arrival, the first of several crashes may have come before the request.
-    let is_sure = entry.is_some() || arrived.is_some() && matches!(record.what, What::Crashed { .. });
+    let is_sure = entry.is_some() || arrived.is_some() && matches!(record.kind, RecordKind::Crashed { .. });
     if !is_sure && ends.next().is_some() {
         return None;
     }
 
     let description = case.describe(end);
-    let text = match record.what {
-        What::Crashed { .. } => format!("{} It lost its pending requests.", description.text),
-        What::Node(_) => {
+    let text = match record.kind {
+        RecordKind::Crashed { .. } => format!("{} It lost its pending requests.", description.text),
+        RecordKind::Node(_) => {
             format!("{} It cannot tell which pending requests the snapshot includes.", description.text)
         }
         _ => description.text.clone(),

@@ -6,7 +6,7 @@ use crate::explain::laws::Law;
 use crate::explain::words::request_text;
 use crate::kv::{Effect, Op, Text};
 use crate::raft::{Assurance, Event, LogIndex, NodeId, Rule};
-use crate::sim::{Exchange, Record, Reply, What};
+use crate::sim::{Exchange, Record, RecordKind, Reply};
 
 use super::effect;
 use super::found::found;
@@ -84,7 +84,7 @@ fn is_repeated(case: Case<'_>, exchange: &Exchange, by: NodeId) -> bool {
     let repeats = |record: &Record| {
         record.subject == Some(by.into())
             && record.at == exchange.timing().answer_sent
-            && matches!(record.what, What::InSession { effect: Effect::Repeated(..), index } if index == exchange.entry)
+            && matches!(record.kind, RecordKind::InSession { effect: Effect::Repeated(..), index } if index == exchange.entry)
     };
     case.last(repeats).is_some()
 }
@@ -96,7 +96,7 @@ fn find_read(case: Case<'_>, exchange: &Exchange, by: NodeId, is_last_request: b
 
     let mut candidates = Vec::new();
     for (served, record) in newest_first.take_while(|(_, record)| record.at >= timing.answer_sent) {
-        let What::Node(Event::ReadServed { read, index, sure }) = record.what else { continue };
+        let RecordKind::Node(Event::ReadServed { read, index, sure }) = record.kind else { continue };
         if record.subject != Some(by.into()) || record.at != timing.answer_sent {
             continue;
         }

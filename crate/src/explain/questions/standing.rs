@@ -5,7 +5,7 @@ use crate::explain::evidence::case::{Case, configuration_name, event_of};
 use crate::explain::evidence::leadership::{OF_A_LEADER, ends_leadership};
 use crate::explain::laws::Law;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, NodeId, Role, Rule, Term};
-use crate::sim::{Address, Handled, Outcome, Record, What};
+use crate::sim::{Address, Handled, Outcome, Record, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
     let begins =
@@ -57,25 +57,27 @@ pub(super) fn started(case: Case<'_>, id: NodeId, number: usize) -> Answer {
 fn cause(case: Case<'_>, id: NodeId, number: usize) -> Option<(Cause, usize)> {
     let of = |number: usize| case.trace.get(number).filter(|record| record.subject == Some(id.into()));
     let record = of(number)?;
-    if let What::Node(Event::HeardNoLeader { since }) = record.what {
+    if let RecordKind::Node(Event::HeardNoLeader { since }) = record.kind {
         return Some((Cause::Timer { since }, number));
     }
     // The cause is the record right before.
     let before = number.checked_sub(1)?;
-    match of(before).map(|record| record.what) {
-        Some(What::Node(Event::ToldToStand { by, .. })) => return Some((Cause::TimeoutNow { by }, before)),
-        Some(What::TimedOut) => return Some((Cause::Hand, before)),
-        Some(What::Node(Event::HeardNoLeader { since })) => {
+    match of(before).map(|record| record.kind) {
+        Some(RecordKind::Node(Event::ToldToStand { by, .. })) => {
+            return Some((Cause::TimeoutNow { by }, before));
+        }
+        Some(RecordKind::TimedOut) => return Some((Cause::Hand, before)),
+        Some(RecordKind::Node(Event::HeardNoLeader { since })) => {
             // If its disk blocked the replica, the timer only fired later.
             let by_hand = case.last_before(before, |record| {
-                record.subject == Some(id.into()) && record.what == What::TimedOut && record.at > since
+                record.subject == Some(id.into()) && record.kind == RecordKind::TimedOut && record.at > since
             });
             let by_hand = by_hand.filter(|&by_hand| !was_refused(case, id, by_hand));
             return Some(by_hand.map_or((Cause::Timer { since }, before), |by_hand| (Cause::Hand, by_hand)));
         }
         _ => {}
     }
-    let What::Node(Event::BecameCandidate { term }) = record.what else { return None };
+    let RecordKind::Node(Event::BecameCandidate { term }) = record.kind else { return None };
     let asks =
         event_of(id, |event| matches!(event, Event::BecamePreCandidate { term: asked } if *asked == term));
     let asked = case.last_before(number, asks)?;
@@ -124,8 +126,8 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
 fn timer(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Reason {
     let lasted = Micros(case.at(end).0.saturating_sub(since.0));
     let (set, why) = set_by(case, id, since, end);
-    let by_hand =
-        case.last_before(end, |record| matches!(record.what, What::TimersSet { .. }) && record.at >= since);
+    let by_hand = case
+        .last_before(end, |record| matches!(record.kind, RecordKind::TimersSet { .. }) && record.at >= since);
     let moments = [set, by_hand, Some(end)].into_iter().flatten().filter_map(|number| case.moment(number));
     if by_hand.is_some() {
         return Reason::of(format!(
@@ -140,9 +142,9 @@ fn timer(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Reason {
 
 /// What reset a replica's timer at that time, with its record if there is one. Heartbeats have no records.
 fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usize>, String) {
-    let sets = |record: &Record| match record.what {
-        What::Restarted { .. } => Some("it restarted".to_owned()),
-        What::Node(event) => match event {
+    let sets = |record: &Record| match record.kind {
+        RecordKind::Restarted { .. } => Some("it restarted".to_owned()),
+        RecordKind::Node(event) => match event {
             Event::LearntLeader { leader, term } => {
                 Some(format!("it last heard from {leader}, the leader of term {term}"))
             }
@@ -181,7 +183,7 @@ fn followed(case: Case<'_>, id: NodeId, at: Micros, end: usize) -> Option<(usize
 
 /// The winner of the last election before record `end`, and its record.
 fn newest_leadership(case: Case<'_>, end: usize) -> Option<(NodeId, usize)> {
-    let won = |record: &Record| matches!(record.what, What::Node(Event::BecameLeader { .. }));
+    let won = |record: &Record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. }));
     let begun = case.last_before(end, won)?;
     match case.trace.get(begun)?.subject? {
         Address::Replica(leader) => Some((leader, begun)),
@@ -193,18 +195,18 @@ fn newest_leadership(case: Case<'_>, end: usize) -> Option<(NodeId, usize)> {
 fn voted_in_vain(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Option<Reason> {
     let votes = event_of(id, |event| matches!(event, Event::VoteGranted { to, .. } if *to != id));
     let vote = case.last_before(end, |record| record.at == since && votes(record))?;
-    let What::Node(Event::VoteGranted { to, term }) = case.trace.get(vote)?.what else { return None };
-    let wins = |record: &Record| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won == term);
+    let RecordKind::Node(Event::VoteGranted { to, term }) = case.trace.get(vote)?.kind else { return None };
+    let wins = |record: &Record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { term: won, .. }) if won == term);
     // The candidate may have won before this vote was cast.
     if case.last_before(end, wins).is_some() {
         return None;
     }
     let turns = |record: &Record| {
         record.subject == Some(to.into())
-            && matches!(record.what, What::Crashed { .. } | What::Restarted { .. })
+            && matches!(record.kind, RecordKind::Crashed { .. } | RecordKind::Restarted { .. })
     };
     let crashed = |number: &usize| {
-        matches!(case.trace.get(*number).map(|record| record.what), Some(What::Crashed { .. }))
+        matches!(case.trace.get(*number).map(|record| record.kind), Some(RecordKind::Crashed { .. }))
     };
     let crash = case.last_before(end, turns).filter(crashed).map(|crash| case.describe(crash));
     let text = format!("{to} had not won term {term} by then");
@@ -275,8 +277,8 @@ fn of_leader(
 fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usize) -> Vec<Reason> {
     let in_time = case.trace.rare(0..end).rev().take_while(|(_, record)| record.at >= since);
     let ended: Vec<(usize, Outcome)> = in_time
-        .filter_map(|(number, record)| match record.what {
-            What::Ended { to, kind, how }
+        .filter_map(|(number, record)| match record.kind {
+            RecordKind::Ended { to, kind, how }
                 if record.subject == Some(leader.into())
                     && to == id.into()
                     && OF_A_LEADER.contains(&kind) =>
@@ -324,8 +326,8 @@ fn rejected(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: 
 
 /// A leader's longest disk wait in that time, if it made others miss heartbeats.
 fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option<Reason> {
-    let overlap = |record: &Record| match record.what {
-        What::HeldUp { until: done } if record.subject == Some(leader.into()) => {
+    let overlap = |record: &Record| match record.kind {
+        RecordKind::HeldUp { until: done } if record.subject == Some(leader.into()) => {
             done.min(case.at(until)).0.checked_sub(record.at.max(since).0)
         }
         _ => None,
@@ -350,8 +352,8 @@ fn left_out(case: Case<'_>, leader: NodeId, id: NodeId, until: usize) -> Option<
         return None;
     }
 
-    let name = match record.and_then(|record| case.what(record)) {
-        Some(What::Node(Event::Configured { index, .. })) => configuration_name(index),
+    let name = match record.and_then(|record| case.record_kind(record)) {
+        Some(RecordKind::Node(Event::Configured { index, .. })) => configuration_name(index),
         _ => configuration_name(LogIndex::ZERO),
     };
     let text = format!("{leader} sent {id} nothing: {id} is not in {name}.");
@@ -363,7 +365,7 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
     let delayed = case.last_before(end, |record| {
         record.at >= since
             && record.subject == Some(leader.into())
-            && matches!(record.what, What::Handled { to, kind, how: Handled::Delayed } if to == id.into() && OF_A_LEADER.contains(&kind))
+            && matches!(record.kind, RecordKind::Handled { to, kind, how: Handled::Delayed } if to == id.into() && OF_A_LEADER.contains(&kind))
     });
     if let Some(delayed) = delayed {
         let description = case.describe(delayed);

@@ -5,7 +5,7 @@ use crate::explain::evidence::candidacy::{self, Ballot, still_out};
 use crate::explain::evidence::case::{Case, configuration_of, event_of};
 use crate::explain::laws::Law;
 use crate::raft::{Event, Lateness, LogIndex, Message, Micros, NodeId, Rule, Term, VoteRefusal};
-use crate::sim::{Address, Body, Kind, MessageSummary, What};
+use crate::sim::{Address, Body, Kind, MessageSummary, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, voter: NodeId, candidate: Option<NodeId>) -> Answer {
     if candidate == Some(voter) {
@@ -15,8 +15,10 @@ pub(super) fn explain(case: Case<'_>, voter: NodeId, candidate: Option<NodeId>) 
     let decision = case.last_of(voter, |event| decided_on(event).is_some_and(wanted));
     let asked = case.last(|record| {
         let other = |id| Address::from(id) == Address::from(voter);
-        match (record.subject, record.what) {
-            (Some(Address::Replica(id)), What::Node(event)) => begins(&event) && !other(id) && wanted(id),
+        match (record.subject, record.kind) {
+            (Some(Address::Replica(id)), RecordKind::Node(event)) => {
+                begins(&event) && !other(id) && wanted(id)
+            }
             _ => false,
         }
     });
@@ -54,9 +56,9 @@ const fn begins(event: &Event) -> bool {
 fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
     let nobody = Answer::of(format!("Nobody has asked {voter} for its vote yet."));
     let Some(candidate) = case.subject(begun) else { return nobody };
-    let ballot = match case.what(begun) {
-        Some(What::Node(Event::BecameCandidate { term })) => Ballot::Vote(term),
-        Some(What::Node(Event::BecamePreCandidate { term })) => Ballot::PreVote(term),
+    let ballot = match case.record_kind(begun) {
+        Some(RecordKind::Node(Event::BecameCandidate { term })) => Ballot::Vote(term),
+        Some(RecordKind::Node(Event::BecamePreCandidate { term })) => Ballot::PreVote(term),
         _ => return nobody,
     };
 
@@ -107,7 +109,7 @@ fn was_sent(case: Case<'_>, to: NodeId, start: Micros, wanted: impl Fn(&MessageS
 
 pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer {
     let Some(record) = case.trace.get(decision) else { return Answer::of(String::new()) };
-    let What::Node(event) = record.what else { return Answer::of(String::new()) };
+    let RecordKind::Node(event) = record.kind else { return Answer::of(String::new()) };
     let description = case.describe(decision);
     let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     match event {
@@ -164,11 +166,11 @@ pub(super) fn counted(case: Case<'_>, voter: NodeId, candidate: NodeId, term: Te
     };
     // A vote that counts leaves no record, unless it decides the election.
     let was_ignored = |vote: &MessageSummary| {
-        let ignores = |what| {
+        let ignores = |kind| {
             matches!(
-                what,
-                What::Ended { .. }
-                    | What::Node(
+                kind,
+                RecordKind::Ended { .. }
+                    | RecordKind::Node(
                         Event::TooLate { .. }
                             | Event::VoteNotCounted { .. }
                             | Event::BecameFollower { .. }
@@ -176,7 +178,7 @@ pub(super) fn counted(case: Case<'_>, voter: NodeId, candidate: NodeId, term: Te
                     )
             )
         };
-        case.last(|record| record.message == Some(vote.id) && ignores(record.what)).is_some()
+        case.last(|record| record.message == Some(vote.id) && ignores(record.kind)).is_some()
     };
     let mut votes = case.cluster.past_messages().between(Micros::ZERO, Micros::NEVER).filter(is_vote);
     votes.find(|vote| !was_ignored(vote))?;
@@ -247,9 +249,9 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         let number = case.last_before(decision, |record| {
             record.subject == Some(voter.into())
                 && matches!(
-                    record.what,
-                    What::Restarted { .. }
-                        | What::Node(Event::LearntLeader { .. } | Event::BecameLeader { .. })
+                    record.kind,
+                    RecordKind::Restarted { .. }
+                        | RecordKind::Node(Event::LearntLeader { .. } | Event::BecameLeader { .. })
                 )
         });
         case.moment(number?)

@@ -3,7 +3,7 @@
 use crate::explain::evidence::case::Case;
 use crate::explain::evidence::timing::{Span, Timing, ms};
 use crate::raft::{AppendRefusal, Event, Micros, Node, ReadWay};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::part::Part;
 
@@ -61,7 +61,7 @@ pub(crate) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     let capacity = per_trip as f64 * trips_per_second;
 
     // Each retry becomes another entry, so retries can keep up a backlog that the load alone would not cause.
-    let retries = count_recent(case, |what| matches!(what, What::OutOfPatience { .. }));
+    let retries = count_recent(case, |kind| matches!(kind, RecordKind::OutOfPatience { .. }));
     let retried = (retries as f64 * share_through_log(case)).round();
 
     let entries =
@@ -120,15 +120,15 @@ fn share_through_log(case: Case<'_>) -> f64 {
 }
 
 /// Whether an AppendEntries arrived ahead of an earlier entry.
-const fn is_ahead_of_log(what: &What) -> bool {
-    matches!(what, What::Node(Event::AppendRefused { why: AppendRefusal::Missing { .. }, .. }))
+const fn is_ahead_of_log(kind: &RecordKind) -> bool {
+    matches!(kind, RecordKind::Node(Event::AppendRefused { why: AppendRefusal::Missing { .. }, .. }))
 }
 
 /// How often something happened in the last second.
-fn count_recent(case: Case<'_>, is_counted: fn(&What) -> bool) -> usize {
+fn count_recent(case: Case<'_>, is_counted: fn(&RecordKind) -> bool) -> usize {
     let newest_first = case.trace.rare(case.since(0)).rev().map(|(_, record)| record);
     newest_first
         .take_while(|record| record.at.after(SECOND) >= case.cluster.now())
-        .filter(|record| is_counted(&record.what))
+        .filter(|record| is_counted(&record.kind))
         .count()
 }

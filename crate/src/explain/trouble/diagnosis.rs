@@ -9,7 +9,7 @@ use crate::explain::evidence::reach::{Links, protects_leaders};
 use crate::explain::evidence::timing::{ElectionTiming, Timing};
 use crate::raft::{Configuration, Event, Micros, Node, NodeId, NodeSet, Role, Rule};
 use crate::scenario::Rate;
-use crate::sim::{Address, Cluster, Kind, Record, Trace, What};
+use crate::sim::{Address, Cluster, Kind, Record, RecordKind, Trace};
 
 use super::backlog;
 use super::cause::Cause;
@@ -328,7 +328,7 @@ impl<'a> Diagnosis<'a> {
         }
 
         let is_deposal = |record: &&Record| {
-            matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
+            matches!(record.kind, RecordKind::Node(Event::BecameFollower { was: Role::Leader, .. }))
         };
         (self.are_heartbeats_rare() && self.recent().filter(is_deposal).nth(1).is_some())
             .then(|| Cause::new(Slow, RareHeartbeats, replicas, Faults::default()))
@@ -428,10 +428,13 @@ impl<'a> Diagnosis<'a> {
     fn have_elections_failed(&self, candidates: NodeSet) -> bool {
         let is_change = |record: &Record| {
             is_fault_or_repair(record)
-                || matches!(record.what, What::Node(Event::BecameLeader { .. }) | What::TimersSet { .. })
+                || matches!(
+                    record.kind,
+                    RecordKind::Node(Event::BecameLeader { .. }) | RecordKind::TimersSet { .. }
+                )
         };
         let mut tries = self.recent().take_while(|record| !is_change(record)).filter(|record| {
-            matches!(record.what, What::Node(Event::HeardNoLeader { .. }))
+            matches!(record.kind, RecordKind::Node(Event::HeardNoLeader { .. }))
                 && matches!(record.subject, Some(Address::Replica(id)) if candidates.contains(id))
         });
         tries.nth(2 * candidates.len()).is_some()
@@ -440,14 +443,14 @@ impl<'a> Diagnosis<'a> {
 
 pub(crate) const fn is_fault_or_repair(record: &Record) -> bool {
     matches!(
-        record.what,
-        What::Crashed { .. }
-            | What::Restarted { .. }
-            | What::CutOff { .. }
-            | What::Link { .. }
-            | What::HealedAll
-            | What::Tuned { .. }
-            | What::Incident(_)
-            | What::Notice(_)
+        record.kind,
+        RecordKind::Crashed { .. }
+            | RecordKind::Restarted { .. }
+            | RecordKind::CutOff { .. }
+            | RecordKind::Link { .. }
+            | RecordKind::HealedAll
+            | RecordKind::Tuned { .. }
+            | RecordKind::Incident(_)
+            | RecordKind::Notice(_)
     )
 }

@@ -6,7 +6,7 @@ use crate::explain::evidence::reach::protects_leaders;
 use crate::explain::words::{Tense, sentence};
 use crate::measure::current_outage;
 use crate::raft::{Event, Node, NodeId, Role, Rule};
-use crate::sim::What;
+use crate::sim::RecordKind;
 
 use super::backlog;
 use super::cause::CauseKind;
@@ -20,7 +20,7 @@ const MANY_LEADERS: usize = 3;
 pub(crate) fn disrupts(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
     let Diagnosis { case, links, cause, .. } = diagnosis;
     let case = *case;
-    let last_win = || case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
+    let last_win = || case.last(|record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. })));
     let leader = case.cluster.newest_leader().map(Node::id).or_else(|| case.subject(last_win()?))?;
 
     let is_cause =
@@ -70,7 +70,7 @@ pub(crate) fn disrupts(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> 
 fn removal(case: Case<'_>, id: NodeId) -> Option<usize> {
     let mut earliest = None;
     for (number, record) in case.trace.rare(case.since(0)).rev() {
-        if let What::Node(Event::ConfigurationCommitted { configuration, .. }) = record.what {
+        if let RecordKind::Node(Event::ConfigurationCommitted { configuration, .. }) = record.kind {
             if configuration.members().contains(id) {
                 break;
             }
@@ -85,7 +85,7 @@ fn deposed_leaders(case: Case<'_>, id: NodeId, start: usize) -> impl DoubleEnded
     case.trace
         .rare(case.since(start))
         .filter(|(_, record)| {
-            matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
+            matches!(record.kind, RecordKind::Node(Event::BecameFollower { was: Role::Leader, .. }))
         })
         .map(|(number, _)| number)
         .filter(move |&number| {
@@ -118,7 +118,7 @@ pub(crate) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
     }
 
     let cut = case.cut_before(case.trace.len(), leader_id, id)?;
-    if !matches!(case.what(cut)?, What::Link { .. }) {
+    if !matches!(case.record_kind(cut)?, RecordKind::Link { .. }) {
         return None;
     }
 
@@ -132,8 +132,8 @@ fn lost_entries(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
     let case = diagnosis.case;
     let leader = case.leader().filter(|leader| diagnosis.stuck(leader).contains(id))?;
     let matched = case.cluster.lost_match(leader, id)?;
-    let loss = case.last(|record| match record.what {
-        What::Node(Event::Truncated { from, .. }) if !case.rules().on(Rule::TruncateOnlyOnConflict) => {
+    let loss = case.last(|record| match record.kind {
+        RecordKind::Node(Event::Truncated { from, .. }) if !case.rules().on(Rule::TruncateOnlyOnConflict) => {
             record.subject == Some(id.into()) && from <= matched
         }
         _ => case.is_incident(record, id, |incident| incident.what.loses_entries()),
@@ -152,12 +152,14 @@ fn lost_entries(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
 
 /// The record in which a leader gave up waiting for this new voter, if nobody has asked again.
 fn promotion_given_up(case: Case<'_>, id: NodeId) -> Option<usize> {
-    let last = case.last(|record| match record.what {
-        What::Node(Event::ChangeGivenUp { late }) => late.contains(id),
-        What::Node(Event::ChangeBegun { voters, learners }) => voters.contains(id) || !learners.contains(id),
+    let last = case.last(|record| match record.kind {
+        RecordKind::Node(Event::ChangeGivenUp { late }) => late.contains(id),
+        RecordKind::Node(Event::ChangeBegun { voters, learners }) => {
+            voters.contains(id) || !learners.contains(id)
+        }
         _ => false,
     })?;
-    let gave_up = matches!(case.what(last)?, What::Node(Event::ChangeGivenUp { .. }));
+    let gave_up = matches!(case.record_kind(last)?, RecordKind::Node(Event::ChangeGivenUp { .. }));
     (gave_up && case.cluster.newest_configuration().learners.contains(id)).then_some(last)
 }
 
@@ -174,8 +176,9 @@ pub(crate) fn never_promoted(case: Case<'_>, id: NodeId) -> Option<Reason> {
 pub(crate) fn repeating_faults(case: Case<'_>) -> Option<String> {
     let outage = current_outage(case.cluster).filter(|_| !case.cluster.running_faults().is_empty())?;
     let during = case.trace.rare(case.since(0)).rev().take_while(|(_, record)| record.at >= outage.from);
-    let leaders =
-        during.filter(|(_, record)| matches!(record.what, What::Node(Event::BecameLeader { .. }))).count();
+    let leaders = during
+        .filter(|(_, record)| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. })))
+        .count();
 
     (leaders >= MANY_LEADERS).then(|| format!(
         "Faults repeat faster than the cluster recovers: {leaders} leaders were elected during this outage, and none has served a request. To end this, {}.",

@@ -2,7 +2,7 @@
 
 use crate::explain::words::{outcome_text, request_text};
 use crate::raft::{AppendRefusal, ChangeRefusal, Event, Node, NodeId, Pace, Role, VoteRefusal};
-use crate::sim::{Address, Cluster, Exchange, Record, Replica, Reply, Topic, Trace, Wait, What};
+use crate::sim::{Address, Cluster, Exchange, Record, RecordKind, Replica, Reply, Topic, Trace, Wait};
 
 use super::EventView;
 use super::link_changes::link_changes;
@@ -59,7 +59,9 @@ impl Caption {
         let mut view = EventView::new(number, &record, cluster);
 
         // One action can change several links, and each has a record of its own.
-        if self.first_of_event < number && matches!(record.what, What::Link { .. } | What::CutOff { .. }) {
+        if self.first_of_event < number
+            && matches!(record.kind, RecordKind::Link { .. } | RecordKind::CutOff { .. })
+        {
             let records = (self.first_of_event..=number).filter_map(|number| trace.get(number));
             view.text = link_changes(&records.collect::<Vec<_>>()).unwrap_or(view.text);
         }
@@ -104,10 +106,12 @@ fn still_holds(record: &Record, cluster: &Cluster) -> bool {
     let Some(node) = node_of(id) else { return true };
 
     let log_end = |node: &Node| (node.log().last_term(), node.log().last_index());
-    let event = match record.what {
-        What::Node(event) => event,
-        What::Restarted { term, last } => return node.term() == term && node.log().last_index() == last,
-        What::HeldUp { until } => return cluster.now() < until,
+    let event = match record.kind {
+        RecordKind::Node(event) => event,
+        RecordKind::Restarted { term, last } => {
+            return node.term() == term && node.log().last_index() == last;
+        }
+        RecordKind::HeldUp { until } => return cluster.now() < until,
         _ => return true,
     };
 

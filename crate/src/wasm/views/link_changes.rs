@@ -2,7 +2,7 @@
 
 use crate::explain::evidence::case::{group_names, names};
 use crate::raft::{NodeId, NodeSet};
-use crate::sim::{Record, What};
+use crate::sim::{Record, RecordKind};
 
 /// `None` if a single record tells the whole action.
 #[inline(never)]
@@ -10,9 +10,9 @@ pub(super) fn link_changes(records: &[Record]) -> Option<String> {
     let (mut sides, mut links) = (Vec::new(), Vec::new());
     let (mut is_cut, mut count, mut are_both_ways) = (true, 0, true);
     for record in records {
-        match record.what {
-            What::CutOff { side } => sides.push(side),
-            What::Link { from, to, cut, both_ways } => {
+        match record.kind {
+            RecordKind::CutOff { side } => sides.push(side),
+            RecordKind::Link { from, to, cut, both_ways } => {
                 links.push((from, to));
                 links.extend(both_ways.then_some((to, from)));
                 (is_cut, count, are_both_ways) = (cut, count + 1, are_both_ways && both_ways);

@@ -9,7 +9,7 @@ use tsify::Tsify;
 use crate::explain::words::label;
 use crate::kv::{Op, Text};
 use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role};
-use crate::sim::{Address, Cluster, Record, Replica, What};
+use crate::sim::{Address, Cluster, Record, RecordKind, Replica};
 use crate::wasm::packed::time;
 use crate::wasm::simulation::Moment;
 
@@ -38,11 +38,11 @@ impl Recent {
     #[inline]
     pub(in crate::wasm) fn see(&mut self, record: &Record, cluster: &Cluster) {
         let Some(Address::Replica(replica)) = record.subject else { return };
-        if let What::Restarted { last, .. } = record.what {
+        if let RecordKind::Restarted { last, .. } = record.kind {
             self.note_restart(replica, last, cluster);
         }
 
-        let What::Node(event) = &record.what else { return };
+        let RecordKind::Node(event) = &record.kind else { return };
         // Nearly all records of a busy run end here.
         match event {
             Event::Committed { .. } => return,

@@ -12,7 +12,7 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
-use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, Wait, What};
+use crate::sim::{Address, Body, Cluster, Exchange, Record, RecordKind, Reply, Trace, Wait};
 use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
@@ -173,10 +173,10 @@ impl Simulation {
         let caption = self.moment.caption.record.and_then(|number| self.trace.get(number));
         view.latest_event = caption.map(|record| number(record.at.0));
 
-        if let Some(Record { what, subject: Some(Address::Replica(id)), .. }) = caption {
-            match what {
-                What::Node(Event::BecameLeader { votes, .. }) => view.won_with = Some(votes.0.into()),
-                What::Restarted { .. } => view.restart = RestartView::new(id, cluster, &self.trace),
+        if let Some(Record { kind, subject: Some(Address::Replica(id)), .. }) = caption {
+            match kind {
+                RecordKind::Node(Event::BecameLeader { votes, .. }) => view.won_with = Some(votes.0.into()),
+                RecordKind::Restarted { .. } => view.restart = RestartView::new(id, cluster, &self.trace),
                 _ => {}
             }
         }
@@ -327,8 +327,8 @@ impl RestartView {
             .filter(|node| node.role() == Role::Follower && node.commit_index() <= node.log().base())?;
 
         // A crash loses the entries that the disk was still writing.
-        let lost = trace.rare(0..trace.len()).rev().find_map(|(_, record)| match record.what {
-            What::Crashed { lost } if record.subject == Some(id.into()) => Some(lost),
+        let lost = trace.rare(0..trace.len()).rev().find_map(|(_, record)| match record.kind {
+            RecordKind::Crashed { lost } if record.subject == Some(id.into()) => Some(lost),
             _ => None,
         });
         let has_kept_log =

@@ -4,7 +4,7 @@ use raft_playground::explain::Question;
 use raft_playground::raft::{Event, NodeId, ReadWay};
 use raft_playground::scenario::Defence;
 use raft_playground::sim::Happened;
-use raft_playground::sim::{Outcome, What};
+use raft_playground::sim::{Outcome, RecordKind};
 
 use super::{Claim, Said, replica};
 
@@ -126,7 +126,8 @@ pub(super) const CLAIMS: &[Claim] = &[
 /// The leader and the step, if the question is why it stepped down for lack of answers.
 fn lost_quorum(said: &Said<'_>) -> Option<(NodeId, usize)> {
     let (record, step) = said.event()?;
-    matches!(record.what, What::Node(Event::LostQuorum { .. })).then_some((replica(record.subject)?, step))
+    matches!(record.kind, RecordKind::Node(Event::LostQuorum { .. }))
+        .then_some((replica(record.subject)?, step))
 }
 
 fn stays_cut(said: &Said<'_>, step: usize, from: NodeId, to: NodeId) -> bool {

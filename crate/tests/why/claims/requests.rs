@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raft_playground::explain::Question;
 use raft_playground::kv::{Effect, Op};
 use raft_playground::raft::{Assurance, Event, LogIndex, NodeId, Rule};
-use raft_playground::sim::{Answered, Body, ClientId, Exchange, Reply, RequestId, What};
+use raft_playground::sim::{Answered, Body, ClientId, Exchange, RecordKind, Reply, RequestId};
 
 use super::{Claim, Said};
 use crate::witness::Sent;
@@ -62,8 +62,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("$ served it without the log", |said, found| {
         let answer = final_answer(said)?;
-        let is_named = |what| match what {
-            What::Node(Event::ReadServed { sure, .. }) => said.text.contains(match sure {
+        let is_named = |kind| match kind {
+            RecordKind::Node(Event::ReadServed { sure, .. }) => said.text.contains(match sure {
                 Assurance::Quorum => "ReadIndex",
                 Assurance::Lease => "lease",
                 Assurance::Nothing => "did not check",
@@ -179,7 +179,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("C# got no answer and retried.", |said, _| {
         let Some(record) = said.cited_record(0) else { return Some(true) };
-        let What::OutOfPatience { id } = record.what else { return None };
+        let RecordKind::OutOfPatience { id } = record.kind else { return None };
         Some(is_own(said, request(said, id)?))
     }),
     ("$ acted as leader, and wrote it to its log as entry # of term #", |said, found| {
@@ -211,8 +211,8 @@ fn author<'a>(said: &'a Said<'_>, index: u64) -> Option<&'a Rc<Op>> {
         request(said, *id)?
     } else {
         // The leader never answered. It wrote the entry for the last such request that it had read.
-        let is_written = |what| matches!(what, What::Node(Event::Appended { last, term: of, .. }) if last.0 >= index && of == term);
-        let &(record, step) = said.witness.records.iter().find(|(record, _)| is_written(record.what))?;
+        let is_written = |kind| matches!(kind, RecordKind::Node(Event::Appended { last, term: of, .. }) if last.0 >= index && of == term);
+        let &(record, step) = said.witness.records.iter().find(|(record, _)| is_written(record.kind))?;
         let entry = said.cluster.replicas().iter().find_map(|one| one.entry_ever(LogIndex(index), term))?;
         said.witness.messages.iter().rfind(|sent| {
             let is_equal = matches!(&sent.envelope.body, Body::Request { op, .. } if entry.text().contains(&op.to_string()));
@@ -252,8 +252,9 @@ fn is_own(said: &Said<'_>, sent: &Sent) -> bool {
     if let Question::Request { number: Some(number), .. } = said.question {
         return said.cluster.clients().history().get(number).is_some_and(|own| Rc::ptr_eq(&own.op, op));
     }
-    let Some(What::Asked { id, .. } | What::Answered { id, .. } | What::OutOfPatience { id }) =
-        said.event().map(|(record, _)| record.what)
+    let Some(
+        RecordKind::Asked { id, .. } | RecordKind::Answered { id, .. } | RecordKind::OutOfPatience { id },
+    ) = said.event().map(|(record, _)| record.kind)
     else {
         return false;
     };
@@ -273,7 +274,8 @@ fn own_answer<'a>(said: &'a Said<'_>, step: usize) -> Option<&'a Sent> {
 fn final_answer<'a>(said: &'a Said<'_>) -> Option<&'a Sent> {
     let at = said.elsewhere(", at # ms, ")?.numbers[0];
     let mut arrivals = said.witness.records.iter().filter(|(record, _)| {
-        record.at.0 == at && matches!(record.what, What::Answered { how: Answered::Ok | Answered::Fail, .. })
+        record.at.0 == at
+            && matches!(record.kind, RecordKind::Answered { how: Answered::Ok | Answered::Fail, .. })
     });
     arrivals.find_map(|&(_, step)| own_answer(said, step))
 }
@@ -283,15 +285,15 @@ fn entry_in(answer: &Sent) -> Option<u64> {
     Some(entry?.0)
 }
 
-fn happens_in(said: &Said<'_>, step: usize, wanted: impl Fn(What) -> bool) -> bool {
-    said.witness.records.iter().any(|&(record, of)| of == step && wanted(record.what))
+fn happens_in(said: &Said<'_>, step: usize, wanted: impl Fn(RecordKind) -> bool) -> bool {
+    said.witness.records.iter().any(|&(record, of)| of == step && wanted(record.kind))
 }
 
 fn is_repeated(said: &Said<'_>, answer: &Sent) -> bool {
     happens_in(
         said,
         answer.step,
-        |what| matches!(what, What::InSession { effect: Effect::Repeated(..), index } if Some(index.0) == entry_in(answer)),
+        |kind| matches!(kind, RecordKind::InSession { effect: Effect::Repeated(..), index } if Some(index.0) == entry_in(answer)),
     )
 }
 

@@ -1,7 +1,7 @@
 //! Claims about what a replica waits for, and what ended its wait for a leader.
 
 use raft_playground::raft::{Event, NodeId, NodeSet};
-use raft_playground::sim::{Kind, What};
+use raft_playground::sim::{Kind, RecordKind};
 
 use super::{Claim, Said};
 use crate::pattern::{Found, find};
@@ -17,7 +17,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("its election timer was forced to expire", |said, _| {
         let (id, end) = steps_then(said)?.last()?;
         Some(said.witness.records.iter().any(|&(record, step)| {
-            step <= end && record.subject == Some(id.into()) && record.what == What::TimedOut
+            step <= end && record.subject == Some(id.into()) && record.kind == RecordKind::TimedOut
         }))
     }),
     ("$ told it to", |said, _| Some(steps_then(said)?.any(|(_, step)| reads(said, step, Kind::TimeoutNow)))),
@@ -41,7 +41,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         let recent =
             said.witness.records.iter().filter(|(record, _)| record.at.0 + 1_000_000 >= said.cluster.now().0);
         let rejections =
-            recent.filter(|(record, _)| matches!(record.what, What::Node(Event::AppendRefused { .. })));
+            recent.filter(|(record, _)| matches!(record.kind, RecordKind::Node(Event::AppendRefused { .. })));
         Some(rejections.count() as u64 >= found.numbers[0])
     }),
 ];

@@ -9,7 +9,7 @@
 
 use crate::raft::{Change, Event, Node, NodeId, Term};
 use crate::scenario::Order;
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 /// An order, and the replica that gets it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ impl Operator {
     pub fn observe(&mut self, request: OrderRequest, receiver: Option<(NodeId, Term)>, reaction: &[Record]) {
         let Order::Change(change) = request.order else { return };
         let was_accepted =
-            reaction.iter().any(|record| matches!(record.what, What::Node(Event::ChangeBegun { .. })));
+            reaction.iter().any(|record| matches!(record.kind, RecordKind::Node(Event::ChangeBegun { .. })));
 
         let earlier = self.unfinished;
         self.unfinished = match (was_accepted, request.is_explicit) {
@@ -136,8 +136,8 @@ mod tests {
     fn begun() -> Record {
         let voters = NodeSet::first(4);
         let learners = NodeSet::default();
-        let what = What::Node(Event::ChangeBegun { voters, learners });
-        Record { at: Micros::ZERO, subject: None, what, message: None }
+        let kind = RecordKind::Node(Event::ChangeBegun { voters, learners });
+        Record { at: Micros::ZERO, subject: None, kind, message: None }
     }
 
     #[test]

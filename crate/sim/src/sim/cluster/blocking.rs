@@ -7,7 +7,7 @@ use crate::scenario::{Address, MessageId, Order};
 use crate::sim::network::envelope::{Envelope, Outcome};
 use crate::sim::network::post::Slot;
 use crate::sim::replica::backlog::Backlog;
-use crate::trace::record::What;
+use crate::trace::record::RecordKind;
 
 use super::Cluster;
 
@@ -83,7 +83,7 @@ impl Cluster {
         // Record each wait once, and only if it is long enough for others to notice.
         let is_new_wait = unblocked_at != self.wakes_at(id);
         if is_new_wait && unblocked_at >= self.now.after(self.blueprint.settings.heartbeat) {
-            self.record(Some(id.into()), What::HeldUp { until: unblocked_at });
+            self.record(Some(id.into()), RecordKind::HeldUp { until: unblocked_at });
         }
         unblocked_at
     }
@@ -100,7 +100,7 @@ impl Cluster {
 
         for request in orders {
             if request.is_explicit {
-                self.record(Some(id.into()), What::AskedWhileDown);
+                self.record(Some(id.into()), RecordKind::AskedWhileDown);
             } else if let Order::Change(change) = request.order {
                 self.operator.ask_next_leader(change);
             }

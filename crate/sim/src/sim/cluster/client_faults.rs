@@ -5,7 +5,7 @@ use crate::scenario::{ClientId, ClusterAction, GiveUpReason, ProgramEvent};
 use crate::sim::clients::GivenUp;
 
 use super::Cluster;
-use super::notice::{Notice, Noticed};
+use super::notice::{Notice, NoticeKind};
 
 /// A time in which a client's program is dead, paused or cut off.
 #[derive(Clone, Copy, Debug)]
@@ -22,7 +22,7 @@ pub struct ProgramFault {
 
 impl ProgramFault {
     fn of(notice: &Notice) -> Option<Self> {
-        let Noticed::Acted(action) = &notice.what else { return None };
+        let NoticeKind::Acted(action) = &notice.kind else { return None };
         let ClusterAction::Program(client, event, lasts) = **action else { return None };
 
         let until = lasts.map_or(Micros::NEVER, |lasts| notice.at.after(lasts));

@@ -6,7 +6,7 @@ use crate::raft::NodeSet;
 use crate::scenario::{Action, ClusterAction, RoleFault, Site, write_action};
 
 use super::Cluster;
-use super::notice::Noticed;
+use super::notice::NoticeKind;
 
 impl Cluster {
     #[inline(never)]
@@ -32,7 +32,7 @@ impl Cluster {
             !matches!(action, ClusterAction::Fault(RoleFault { every: None, within: None, .. }));
         let action = Rc::new(action.clone());
         if needs_notice {
-            self.record_notice(Noticed::Acted(Rc::clone(&action)));
+            self.record_notice(NoticeKind::Acted(Rc::clone(&action)));
         }
 
         match &*action {

@@ -5,7 +5,7 @@
 use crate::raft::{Invitation, LogIndex, Micros, NodeId, Term};
 use crate::scenario::Rate;
 use crate::sim::replica::fault_state::Damage;
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::Cluster;
 
@@ -134,12 +134,12 @@ impl Cluster {
     /// The incident that a record stands for, if it stands for one.
     #[must_use]
     pub fn incident(&self, record: &Record) -> Option<&Incident> {
-        let What::Incident(number) = record.what else { return None };
+        let RecordKind::Incident(number) = record.kind else { return None };
         self.incidents.get(number)
     }
 
     pub(super) fn record_incident(&mut self, replica: NodeId, what: Happened) {
-        self.record(Some(replica.into()), What::Incident(self.incidents.len()));
+        self.record(Some(replica.into()), RecordKind::Incident(self.incidents.len()));
 
         let until = if what == Happened::Paused { Micros::NEVER } else { self.now };
         self.incidents.push(Incident { at: self.now, until, replica, what });

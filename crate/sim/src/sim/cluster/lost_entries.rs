@@ -6,7 +6,7 @@
 use crate::raft::{Event, Lateness, LogIndex, Micros, Node, NodeId, Term};
 use crate::scenario::Address;
 use crate::sim::replica::Replica;
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::Cluster;
 
@@ -24,10 +24,10 @@ pub(in crate::sim) struct IgnoredRejections {
 
 /// The leader, the follower and prevLogIndex, if the record says that a leader ignored a rejection.
 const fn ignored_rejection(record: &Record) -> Option<(NodeId, NodeId, LogIndex)> {
-    match (record.subject, record.what) {
+    match (record.subject, record.kind) {
         (
             Some(Address::Replica(leader)),
-            What::Node(Event::TooLate { from, why: Lateness::OldRefusal { previous } }),
+            RecordKind::Node(Event::TooLate { from, why: Lateness::OldRefusal { previous } }),
         ) => Some((leader, from, previous)),
         _ => None,
     }

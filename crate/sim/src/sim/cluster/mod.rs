@@ -34,7 +34,7 @@ use crate::sim::cluster::setup::Changes;
 use crate::sim::network::envelope::{Body, Ended, Envelope, Outcome};
 use crate::sim::network::past_messages::PastMessages;
 use crate::sim::network::post::{Post, Slot};
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::clients::{ClientContext, Clients};
 use super::network::Network;
@@ -457,17 +457,17 @@ impl Cluster {
     }
 
     /// Adds a record to the trace.
-    pub(super) fn record(&mut self, subject: Option<Address>, what: What) {
-        self.records.push(Record { at: self.now, subject, what, message: None });
+    pub(super) fn record(&mut self, subject: Option<Address>, kind: RecordKind) {
+        self.records.push(Record { at: self.now, subject, kind, message: None });
     }
 
     /// Records that a message ended without being read.
     pub(super) fn record_end(&mut self, envelope: &Envelope, how: Outcome) {
         self.past_messages.record(envelope, self.now);
 
-        let what = What::Ended { to: envelope.to, kind: envelope.body.kind(), how };
+        let kind = RecordKind::Ended { to: envelope.to, kind: envelope.body.kind(), how };
         let message = Some(envelope.id);
-        self.records.push(Record { at: self.now, subject: Some(envelope.from), what, message });
+        self.records.push(Record { at: self.now, subject: Some(envelope.from), kind, message });
     }
 
     pub(super) fn refresh_retry_deadline(&mut self) {

@@ -5,7 +5,7 @@ use crate::raft::{Event, NodeId, Role};
 use crate::scenario::{Action, ClusterAction, Cs3700Event, FaultKind, HostFault, Order};
 use crate::sim::replica::Replica;
 use crate::trace::narrate::describe;
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::Cluster;
 
@@ -41,14 +41,14 @@ impl Cluster {
     }
 
     fn unrecorded_reason(&self, action: &Action, records: &[Record]) -> Option<String> {
-        let has = |is_effect: fn(&What) -> bool| records.iter().any(|record| is_effect(&record.what));
+        let has = |is_effect: fn(&RecordKind) -> bool| records.iter().any(|record| is_effect(&record.kind));
 
         match *action {
             Action::Restart(id) if records.is_empty() => {
                 Some(format!("{id} is up, and the action `restart` only starts a crashed replica"))
             }
             Action::TimeOut(id) => self.why_no_election(id, records),
-            Action::Compact(id) if !has(|what| matches!(what, What::Node(Event::Compacted { .. }))) => {
+            Action::Compact(id) if !has(|kind| matches!(kind, RecordKind::Node(Event::Compacted { .. }))) => {
                 let reason = self.why_not_running(id);
                 Some(reason.unwrap_or_else(|| format!("{id} has applied no entry that it could compact")))
             }
@@ -62,15 +62,17 @@ impl Cluster {
             }
             Action::Cut(ref links) if links.is_empty() => Some("it names no link".into()),
             Action::Isolate(_) | Action::Cs3700(Cs3700Event::PartEasy | Cs3700Event::PartHard)
-                if !has(|what| matches!(what, What::CutOff { .. })) =>
+                if !has(|kind| matches!(kind, RecordKind::CutOff { .. })) =>
             {
                 Some("the cluster has too few replicas to cut one off".into())
             }
-            Action::Cs3700(Cs3700Event::KillLeader) if !has(|what| matches!(what, What::Crashed { .. })) => {
+            Action::Cs3700(Cs3700Event::KillLeader)
+                if !has(|kind| matches!(kind, RecordKind::Crashed { .. })) =>
+            {
                 Some("the course's grader knows of no leader that is up".into())
             }
             Action::Cs3700(Cs3700Event::KillNonLeader)
-                if !has(|what| matches!(what, What::Crashed { .. })) =>
+                if !has(|kind| matches!(kind, RecordKind::Crashed { .. })) =>
             {
                 Some("no other replica is up".into())
             }
@@ -96,7 +98,8 @@ impl Cluster {
             return Some(format!("{id} is not a voter, so it starts no election"));
         }
 
-        let is_promised = |record: &&Record| matches!(record.what, What::Node(Event::VoteRefused { .. }));
+        let is_promised =
+            |record: &&Record| matches!(record.kind, RecordKind::Node(Event::VoteRefused { .. }));
         records
             .iter()
             .find(is_promised)

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::raft::{Event, Micros, NodeId};
 use crate::scenario::{ClusterAction, FaultKind, FaultTarget};
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::Cluster;
 use super::incident::Happened;
@@ -17,12 +17,12 @@ pub struct Notice {
     /// When it happened.
     pub at: Micros,
     /// What happened.
-    pub what: Noticed,
+    pub kind: NoticeKind,
 }
 
 /// What a [`Notice`] says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Noticed {
+pub enum NoticeKind {
     /// An action was carried out.
     Acted(Rc<ClusterAction>),
     /// Links keep order from now on, or no longer do.
@@ -58,14 +58,14 @@ impl Cluster {
     /// The notice that a record stands for, if it stands for one.
     #[must_use]
     pub fn notice(&self, record: &Record) -> Option<&Notice> {
-        let What::Notice(number) = record.what else { return None };
+        let RecordKind::Notice(number) = record.kind else { return None };
         self.notices.get(number)
     }
 
     /// How many times a fault found no replica with the role that it names.
     #[must_use]
     pub fn missed_faults(&self) -> usize {
-        self.notices.iter().filter(|notice| matches!(notice.what, Noticed::Missed { .. })).count()
+        self.notices.iter().filter(|notice| matches!(notice.kind, NoticeKind::Missed { .. })).count()
     }
 
     /// Whether a record says that an action was refused. With `must_hit`, so is a fault that finds nobody.
@@ -74,27 +74,30 @@ impl Cluster {
         if let Some(incident) = self.incident(record) {
             matches!(incident.what, Happened::NoEffect(_))
         } else if let Some(notice) = self.notice(record) {
-            match notice.what {
-                Noticed::NoEffect(_) => true,
-                Noticed::Missed { .. } => must_hit,
+            match notice.kind {
+                NoticeKind::NoEffect(_) => true,
+                NoticeKind::Missed { .. } => must_hit,
                 _ => false,
             }
-        } else if let What::Node(event) = record.what {
+        } else if let RecordKind::Node(event) = record.kind {
             matches!(
                 event,
                 Event::ChangeRefused { .. } | Event::TransferRefused { .. } | Event::ProposalRefused { .. }
             )
         } else {
-            matches!(record.what, What::NobodyLeads | What::AskedWhileDown | What::MessageGone)
+            matches!(
+                record.kind,
+                RecordKind::NobodyLeads | RecordKind::AskedWhileDown | RecordKind::MessageGone
+            )
         }
     }
 
-    pub(super) fn record_notice(&mut self, what: Noticed) {
-        self.record(None, What::Notice(self.notices.len()));
-        self.notices.push(Notice { at: self.now, what });
+    pub(super) fn record_notice(&mut self, kind: NoticeKind) {
+        self.record(None, RecordKind::Notice(self.notices.len()));
+        self.notices.push(Notice { at: self.now, kind });
     }
 
     pub(super) fn record_no_effect(&mut self, reason: &str) {
-        self.record_notice(Noticed::NoEffect(reason.into()));
+        self.record_notice(NoticeKind::NoEffect(reason.into()));
     }
 }

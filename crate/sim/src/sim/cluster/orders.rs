@@ -4,7 +4,7 @@ use crate::raft::{Change, Log, Node, NodeSet, Term};
 use crate::scenario::{Action, Order, write_action};
 use crate::sim::clients::operator::OrderRequest;
 use crate::sim::replica::Replica;
-use crate::trace::record::What;
+use crate::trace::record::RecordKind;
 
 use super::Cluster;
 
@@ -36,7 +36,7 @@ impl Cluster {
     fn order_leader(&mut self, order: Order) {
         let leader = self.newest_leader().map(Node::id);
         let Some(request) = self.operator.address(order, leader) else {
-            self.record(None, What::NobodyLeads);
+            self.record(None, RecordKind::NobodyLeads);
             return;
         };
 
@@ -78,7 +78,7 @@ impl Cluster {
     fn execute_order(&mut self, request: OrderRequest) {
         let receiver = self.replica(request.to).and_then(Replica::node).map(|node| (node.id(), node.term()));
         if request.is_explicit && receiver.is_none() {
-            self.record(Some(request.to.into()), What::AskedWhileDown);
+            self.record(Some(request.to.into()), RecordKind::AskedWhileDown);
             return;
         }
 
@@ -143,7 +143,7 @@ impl Cluster {
         let leader = self.newest_leader().map(|leader| leader.id().into());
 
         if let Some(order) = self.operator.take_retry() {
-            self.record(leader, What::ChangeAskedAgain);
+            self.record(leader, RecordKind::ChangeAskedAgain);
             self.order_leader(order);
         }
     }

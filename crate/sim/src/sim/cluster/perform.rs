@@ -6,7 +6,7 @@ use crate::scenario::{Action, Cs3700Event, Handling, Link, MessageId};
 use crate::sim::network::envelope::Outcome;
 use crate::sim::network::post::Slot;
 use crate::sim::replica::Replica;
-use crate::trace::record::{Handled, Record, What};
+use crate::trace::record::{Handled, Record, RecordKind};
 
 use super::Cluster;
 
@@ -73,7 +73,7 @@ impl Cluster {
             self.refresh_deadline(id);
         }
 
-        self.record(None, What::TimersSet { aligned });
+        self.record(None, RecordKind::TimersSet { aligned });
     }
 
     /// Cuts or heals these directed links.
@@ -89,7 +89,7 @@ impl Cluster {
 
         // Cuts that add up to a partition are recorded as one.
         if cut && let Some(side) = self.side_cut_off_by(&changed) {
-            self.record(None, What::CutOff { side });
+            self.record(None, RecordKind::CutOff { side });
             return;
         }
 
@@ -97,7 +97,7 @@ impl Cluster {
         for &(from, to) in &changed {
             let both_ways = changed.contains(&(to, from));
             if !both_ways || from < to {
-                self.record(None, What::Link { from, to, cut, both_ways });
+                self.record(None, RecordKind::Link { from, to, cut, both_ways });
             }
         }
     }
@@ -121,7 +121,7 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn heal_all(&mut self) {
         self.heal_links_and_regions();
-        self.record(None, What::HealedAll);
+        self.record(None, RecordKind::HealedAll);
     }
 
     fn heal_links_and_regions(&mut self) {
@@ -141,7 +141,7 @@ impl Cluster {
         let side = if set.len() <= rest.len() { set } else { rest };
         // In a cluster of one, there is nobody to be cut off from.
         if !side.is_empty() {
-            self.record(None, What::CutOff { side });
+            self.record(None, RecordKind::CutOff { side });
         }
     }
 
@@ -154,7 +154,7 @@ impl Cluster {
         // All groups but the largest count as cut off.
         let largest = groups.iter().max_by_key(|group| group.len());
         for group in groups.iter().filter(|&group| Some(group) != largest) {
-            self.record(None, What::CutOff { side: group.iter().copied().collect() });
+            self.record(None, RecordKind::CutOff { side: group.iter().copied().collect() });
         }
     }
 
@@ -217,17 +217,22 @@ impl Cluster {
 
     /// An action named a message that is no longer in flight.
     pub fn message_gone(&mut self, id: MessageId) {
-        self.records.push(Record { at: self.now, subject: None, what: What::MessageGone, message: Some(id) });
+        self.records.push(Record {
+            at: self.now,
+            subject: None,
+            kind: RecordKind::MessageGone,
+            message: Some(id),
+        });
     }
 
     fn record_handled(&mut self, slot: Slot, how: Handled) {
         let Some(envelope) = self.post.envelope(slot) else { return };
 
-        let what = What::Handled { to: envelope.to, kind: envelope.body.kind(), how };
+        let kind = RecordKind::Handled { to: envelope.to, kind: envelope.body.kind(), how };
         self.records.push(Record {
             at: self.now,
             subject: Some(envelope.from),
-            what,
+            kind,
             message: Some(envelope.id),
         });
     }

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use crate::raft::Micros;
 use crate::scenario::{Action, Asking, NetworkSettings, Tuning, Workload, write_action};
 use crate::sim::replica::Blueprint;
-use crate::trace::record::What;
+use crate::trace::record::RecordKind;
 
 use super::Cluster;
-use super::notice::Noticed;
+use super::notice::NoticeKind;
 use super::setup::Setup;
 
 #[doc(hidden)]
@@ -19,7 +19,7 @@ impl Cluster {
         if let Some(ordered) = tuning.ordered {
             self.post.hash.mix_bytes(write_action(&Action::Tune(tuning.clone())).as_bytes());
             if ordered != self.post.network.keeps_order() {
-                self.record_notice(Noticed::Ordered(ordered));
+                self.record_notice(NoticeKind::Ordered(ordered));
                 self.post.network.set_ordered(ordered);
             }
             if *tuning == (Tuning { ordered: Some(ordered), ..Tuning::default() }) {
@@ -27,7 +27,7 @@ impl Cluster {
             }
         }
 
-        self.record(None, What::Tuned { change: self.changes.count() });
+        self.record(None, RecordKind::Tuned { change: self.changes.count() });
 
         let before = self.setup();
         let mut after = before.clone();

@@ -7,7 +7,7 @@
 use crate::chunks::Chunks;
 use crate::raft::{Event, LogIndex, Message, Micros, NodeId, Term};
 use crate::scenario::{Address, MessageId};
-use crate::trace::record::{Answered, Record, What};
+use crate::trace::record::{Answered, Record, RecordKind};
 
 use super::envelope::{Body, Envelope, Kind, RequestId};
 
@@ -72,9 +72,9 @@ impl PastMessages {
     #[inline]
     pub(in crate::sim) const fn is_needed_for(record: &Record) -> bool {
         matches!(
-            record.what,
-            What::Answered { how: Answered::Redirect, .. }
-                | What::Node(
+            record.kind,
+            RecordKind::Answered { how: Answered::Redirect, .. }
+                | RecordKind::Node(
                     Event::BecameFollower { .. }
                         | Event::Truncated { .. }
                         | Event::VoteGranted { .. }

@@ -12,7 +12,7 @@ use crate::raft::{
 use crate::scenario::{Address, Behavior};
 use crate::sim::clients::initial_sessions::initial_store;
 use crate::sim::network::envelope::{Body, Reply};
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 use super::disk::Disk;
 use super::fault_state::FaultState;
@@ -156,7 +156,7 @@ impl Host {
             writes.push(Written { write, last: self.disk.durable().1.last_index() });
         }
         if context.post.journaling {
-            self.record(context, What::Synced);
+            self.record(context, RecordKind::Synced);
         }
         self.record_hard_state(hard_state, context);
 
@@ -174,7 +174,7 @@ impl Host {
         context: &mut ReplicaContext<'_>,
     ) {
         if let Some(HardState { term, voted_for }) = durable {
-            self.record(context, What::VoteDurable { term, voted_for });
+            self.record(context, RecordKind::VoteDurable { term, voted_for });
         }
     }
 
@@ -187,8 +187,8 @@ impl Host {
 
     /// Adds a record about this replica to the trace.
     #[inline]
-    pub(in crate::sim) fn record(&self, context: &mut ReplicaContext<'_>, what: What) {
-        context.records.push(Record { at: context.now, subject: Some(self.id.into()), what, message: None });
+    pub(in crate::sim) fn record(&self, context: &mut ReplicaContext<'_>, kind: RecordKind) {
+        context.records.push(Record { at: context.now, subject: Some(self.id.into()), kind, message: None });
     }
 }
 
@@ -273,7 +273,7 @@ impl Effects for HostEffects<'_, '_> {
                 && effect != kv::Effect::Plain
                 && (index > host.applied_before_crash || !host.behavior.records_sessions_once)
             {
-                host.record(context, What::InSession { effect, index });
+                host.record(context, RecordKind::InSession { effect, index });
             }
 
             let answer = result.map(|(answer, _)| answer);
@@ -303,7 +303,7 @@ impl Effects for HostEffects<'_, '_> {
             self.host.removed_entries.add(&self.host.disk.written(), from);
         }
 
-        self.host.record(self.context, What::Node(event));
+        self.host.record(self.context, RecordKind::Node(event));
     }
 
     fn led_by(&mut self, leader: Option<NodeId>) {

@@ -21,7 +21,7 @@ use crate::sim::network::post::Post;
 use crate::sim::replica::backlog::Backlog;
 use crate::sim::replica::disk::Disk;
 use crate::sim::replica::host::{Host, HostEffects};
-use crate::trace::record::{Record, What};
+use crate::trace::record::{Record, RecordKind};
 
 /// The settings with which a cluster's replicas start and restart.
 #[derive(Clone, Debug)]
@@ -197,7 +197,7 @@ impl Replica {
 
         let committed = node.commit_index().min(node.last_durable());
         self.commit_at_crash = (committed, node.log().term_at(committed));
-        self.host.record(context, What::Crashed { lost });
+        self.host.record(context, RecordKind::Crashed { lost });
     }
 
     /// Restarts with what is durable (§5.1): term, vote and log. The store is rebuilt from the snapshot and the log.
@@ -210,13 +210,13 @@ impl Replica {
         self.down_since = None;
 
         if let Some((kept, hard_state)) = self.host.disk.recover() {
-            self.host.record(context, What::TornTailCut { kept });
+            self.host.record(context, RecordKind::TornTailCut { kept });
             self.host.record_hard_state(hard_state, context);
         }
 
         self.start(context.blueprint, context.now);
         let (hard_state, log) = self.host.disk.durable();
-        self.host.record(context, What::Restarted { term: hard_state.term, last: log.last_index() });
+        self.host.record(context, RecordKind::Restarted { term: hard_state.term, last: log.last_index() });
     }
 
     /// Handles a deadline: a compaction, a write that is durable, or a tick of the node.
@@ -251,7 +251,7 @@ impl Replica {
         if self.node.is_none() {
             return;
         }
-        self.host.record(context, What::TimedOut);
+        self.host.record(context, RecordKind::TimedOut);
 
         // A blocked replica notices the timeout when it next runs.
         if self.is_blocked(context.now, context.blueprint) {

@@ -3,7 +3,7 @@
 use crate::raft::{Micros, Node, NodeId, NodeSet};
 use crate::scenario::{Action, FaultKind, FaultTarget, Link, Site};
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::notice::Noticed;
+use crate::sim::cluster::notice::NoticeKind;
 use crate::sim::replica::Replica;
 
 /// With PreVote, an election takes two round trips. Each of these messages may wait for a disk.
@@ -30,8 +30,8 @@ impl Cluster {
 
         let chosen = with_role.within(self.replicas_up()).without(except).drawn(&mut self.injector.random);
         self.record_notice(match chosen {
-            Some(replica) => Noticed::Hit { kind, target, replica },
-            None => Noticed::Missed { kind, target },
+            Some(replica) => NoticeKind::Hit { kind, target, replica },
+            None => NoticeKind::Missed { kind, target },
         });
         chosen
     }
