@@ -5,7 +5,7 @@
 
 use crate::raft::{Event, Lateness, Micros, NodeId, ReadWay, Rule};
 use crate::scenario::Defence;
-use crate::sim::{Cluster, Happened, Incident, Record, RecordKind};
+use crate::sim::{Cluster, HostEvent, Incident, Record, RecordKind};
 
 /// The rules that keep committed entries safe. The others are about progress, reads and sessions.
 const LOG_SAFETY: &[Rule] = &[
@@ -91,7 +91,7 @@ impl Law {
                 ],
                 // Even a replica that rejoins safely has forgotten its votes.
                 condition: |cluster| {
-                    let rejoins = |incident: &Incident| matches!(incident.what, Happened::Rejoined(_));
+                    let rejoins = |incident: &Incident| matches!(incident.event, HostEvent::Rejoined(_));
                     disks_are_intact(cluster) && !cluster.incidents().iter().any(rejoins)
                 },
             },
@@ -270,10 +270,10 @@ const fn always(_: &Cluster) -> bool {
 
 /// Whether no member has come back without what it had stored. Staying down and rejoining by invitation are safe.
 pub(super) fn disks_are_intact(cluster: &Cluster) -> bool {
-    cluster.incidents().iter().all(|incident| match incident.what {
-        Happened::Wiped => cluster.defenses().on(Defence::RefuseEmptyDisk),
-        Happened::Rejoined(_) => true,
-        what => !what.loses_entries(),
+    cluster.incidents().iter().all(|incident| match incident.event {
+        HostEvent::Wiped => cluster.defenses().on(Defence::RefuseEmptyDisk),
+        HostEvent::Rejoined(_) => true,
+        event => !event.loses_entries(),
     })
 }
 

@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::{Cluster, Exchange, GivenUp, Happened, Record, RecordKind};
+use crate::sim::{Cluster, Exchange, GivenUp, HostEvent, Record, RecordKind};
 
 use super::packed::time;
 
@@ -126,7 +126,7 @@ impl Cuts {
         let links =
             self.changes.iter().map(|(at, cuts)| FaultView::Links { at: at.0 as f64, cuts: cuts.clone() });
         let pauses =
-            cluster.incidents().iter().filter(|incident| incident.what == Happened::Paused).map(|pause| {
+            cluster.incidents().iter().filter(|incident| incident.event == HostEvent::Paused).map(|pause| {
                 FaultView::Band {
                     at: time(pause.at),
                     until: time(pause.until),

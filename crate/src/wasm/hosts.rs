@@ -7,7 +7,7 @@ use crate::explain::evidence::timing::has_slow_disk;
 use crate::json::millis;
 use crate::raft::Micros;
 use crate::scenario::Rate;
-use crate::sim::{Cluster, Damage, Happened, Incident, Replica};
+use crate::sim::{Cluster, Damage, HostEvent, Incident, Replica};
 
 use super::packed::time;
 
@@ -42,14 +42,14 @@ impl Note {
     /// What stops the replica, or else the newest fault that still has an effect.
     #[inline(never)]
     fn of_host(replica: &Replica, cluster: &Cluster) -> Self {
-        let lasts = |incident: &Incident| match incident.what {
-            Happened::ClockRuns(_) if replica.clock_rate() > Rate::RIGHT => Some(Self::FastClock),
-            Happened::ClockRuns(_) if replica.clock_rate() < Rate::RIGHT => Some(Self::SlowClock),
-            Happened::ClockJumped(_) if replica.clock_jumped() != 0 => Some(Self::ClockJumped),
-            Happened::Wiped => Some(Self::Wiped),
-            Happened::Truncated { .. } => Some(Self::LogCut),
-            Happened::Restored { .. } => Some(Self::Restored),
-            Happened::Rejoined(_) => Some(Self::Nothing),
+        let lasts = |incident: &Incident| match incident.event {
+            HostEvent::ClockRuns(_) if replica.clock_rate() > Rate::RIGHT => Some(Self::FastClock),
+            HostEvent::ClockRuns(_) if replica.clock_rate() < Rate::RIGHT => Some(Self::SlowClock),
+            HostEvent::ClockJumped(_) if replica.clock_jumped() != 0 => Some(Self::ClockJumped),
+            HostEvent::Wiped => Some(Self::Wiped),
+            HostEvent::Truncated { .. } => Some(Self::LogCut),
+            HostEvent::Restored { .. } => Some(Self::Restored),
+            HostEvent::Rejoined(_) => Some(Self::Nothing),
             _ => None,
         };
         match replica.damage() {
@@ -69,9 +69,9 @@ fn of_replica<'a>(replica: &Replica, cluster: &'a Cluster) -> impl DoubleEndedIt
 /// The inspector's rows about a replica's host: a label and a text each.
 #[inline(never)]
 pub(super) fn facts(replica: &Replica, cluster: &Cluster) -> Vec<(String, String)> {
-    let at = |wanted: fn(Happened) -> bool| {
+    let at = |wanted: fn(HostEvent) -> bool| {
         of_replica(replica, cluster)
-            .rfind(|incident| wanted(incident.what))
+            .rfind(|incident| wanted(incident.event))
             .map(|incident| millis(incident.at))
     };
     let by = |micros: i64, less: &str, more: &str| {
@@ -79,15 +79,15 @@ pub(super) fn facts(replica: &Replica, cluster: &Cluster) -> Vec<(String, String
         (micros != 0).then(|| format!("{} ms {way}", millis(Micros(micros.unsigned_abs()))))
     };
     let (rate, unread) = (replica.clock_rate(), cluster.unread(replica.id()));
-    let paused = at(|what| what == Happened::Paused).filter(|_| replica.is_paused());
+    let paused = at(|event| event == HostEvent::Paused).filter(|_| replica.is_paused());
     let rows = [
         ("frozen", paused.map(|at| format!("since {at} ms; unread messages: {unread}"))),
         ("refuses to start", replica.damage().map(Damage::text)),
         ("clock speed", (rate != Rate::RIGHT).then(|| rate.text())),
         ("wall clock jumped", by(replica.clock_jumped(), "back", "ahead")),
         ("Raft's clock", by(replica.clock_ahead(cluster.now()), "behind", "ahead")),
-        ("lost its disk", at(Happened::loses_entries).map(|at| format!("at {at} ms"))),
-        ("backup", at(|what| matches!(what, Happened::BackedUp { .. })).map(|at| format!("from {at} ms"))),
+        ("lost its disk", at(HostEvent::loses_entries).map(|at| format!("at {at} ms"))),
+        ("backup", at(|event| matches!(event, HostEvent::BackedUp { .. })).map(|at| format!("from {at} ms"))),
     ];
     rows.into_iter().filter_map(|(label, text)| Some((label.into(), text?))).collect()
 }
@@ -97,13 +97,14 @@ pub(super) fn facts(replica: &Replica, cluster: &Cluster) -> Vec<(String, String
 #[inline(never)]
 pub(super) fn add_marks(marks: &mut Vec<[f64; 4]>, cluster: &Cluster) {
     marks.extend(cluster.incidents().iter().filter_map(|incident| {
-        let what = match incident.what {
-            Happened::Paused => 7.0,
-            Happened::Resumed { .. } => 8.0,
-            Happened::ClockRuns(_) | Happened::ClockJumped(_) => 9.0,
-            Happened::Wiped | Happened::Corrupted(_) | Happened::Restored { .. } | Happened::Rejoined(_) => {
-                10.0
-            }
+        let what = match incident.event {
+            HostEvent::Paused => 7.0,
+            HostEvent::Resumed { .. } => 8.0,
+            HostEvent::ClockRuns(_) | HostEvent::ClockJumped(_) => 9.0,
+            HostEvent::Wiped
+            | HostEvent::Corrupted(_)
+            | HostEvent::Restored { .. }
+            | HostEvent::Rejoined(_) => 10.0,
             _ => return None,
         };
         Some([what, time(incident.at), time(incident.at), 0.0])
@@ -127,7 +128,7 @@ impl IncidentView {
     pub(super) fn between(from: Micros, to: Micros, cluster: &Cluster) -> Vec<Self> {
         let seen = cluster.incidents().iter().filter(|incident| incident.at <= to && from <= incident.until);
         seen.filter_map(|incident| {
-            let label = incident.what.label()?;
+            let label = incident.event.label()?;
             let (from, to, text) =
                 (time(incident.at), time(incident.until), incident.text(cluster.defenses()));
             Some(Self { replica: incident.replica.0, from, to, label, text })

@@ -7,7 +7,7 @@ use raft_playground::explain::Law;
 use raft_playground::raft::{
     Assurance, Configuration, Event, LogIndex, Message, Node, NodeId, NodeSet, Role, Rules, Term, majority_of,
 };
-use raft_playground::sim::Happened;
+use raft_playground::sim::HostEvent;
 use raft_playground::sim::{Address, Body, Cluster, Envelope, Record, RecordKind, Replica, Trace, Watcher};
 
 /// An answer has said that every leader after some term has an entry.
@@ -184,7 +184,7 @@ impl Watcher for Refuter {
 
 fn has_only_small_drift(cluster: &Cluster) -> bool {
     let is_small =
-        |what| !matches!(what, Happened::ClockRuns(rate) if !(0.95..=1.05).contains(&rate.factor()));
+        |event| !matches!(event, HostEvent::ClockRuns(rate) if !(0.95..=1.05).contains(&rate.factor()));
     cluster.defenses().off().next().is_none()
-        && cluster.incidents().iter().all(|incident| is_small(incident.what))
+        && cluster.incidents().iter().all(|incident| is_small(incident.event))
 }

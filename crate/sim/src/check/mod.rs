@@ -413,7 +413,7 @@ impl Checker {
     #[cold]
     #[inline(never)]
     fn look_at_incident(ledgers: &mut Ledgers, look: &mut Look<'_>, number: usize) {
-        if look.cluster.incidents().get(number).is_some_and(|incident| incident.what.replaces_disk()) {
+        if look.cluster.incidents().get(number).is_some_and(|incident| incident.event.replaces_disk()) {
             look.seen.durable_term = Term::ZERO;
             ledgers.votes.retain(|&(_, voter), _| voter != look.node);
         }

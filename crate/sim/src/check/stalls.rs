@@ -5,7 +5,7 @@
 
 use crate::kv::Op;
 use crate::raft::{Configuration, Event, LogIndex, Micros, NodeId, NodeSet};
-use crate::sim::cluster::incident::Happened;
+use crate::sim::cluster::incident::HostEvent;
 use crate::sim::{Address, Cluster, Record, RecordKind};
 
 /// A time without a commit that neither crashes, pauses nor cuts explain.
@@ -155,9 +155,9 @@ fn read<'a>(
                 changes.push((at, Change::Down(id)));
             }
             RecordKind::Restarted { .. } => changes.push((at, Change::Up(id))),
-            RecordKind::Incident(_) => match cluster.incident(&record).map(|incident| incident.what) {
-                Some(Happened::Paused) => changes.push((at, Change::Down(id))),
-                Some(Happened::Resumed { .. }) => changes.push((at, Change::Up(id))),
+            RecordKind::Incident(_) => match cluster.incident(&record).map(|incident| incident.event) {
+                Some(HostEvent::Paused) => changes.push((at, Change::Down(id))),
+                Some(HostEvent::Resumed { .. }) => changes.push((at, Change::Up(id))),
                 _ => {}
             },
             RecordKind::Node(Event::Configured { index, configuration })

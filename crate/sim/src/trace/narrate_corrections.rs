@@ -3,7 +3,7 @@
 use crate::raft::{Event, Impossibility, Lateness};
 use crate::scenario::Address;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::incident::Happened;
+use crate::sim::cluster::incident::HostEvent;
 use crate::sim::network::envelope::RequestId;
 
 use super::record::{Answered, Record, RecordKind};
@@ -61,7 +61,7 @@ fn has_given_up(record: &Record, id: RequestId, cluster: &Cluster) -> bool {
 
 fn has_rejoined(record: &Record, cluster: &Cluster) -> bool {
     cluster.incidents().iter().any(|incident| {
-        matches!(incident.what, Happened::Rejoined(_))
+        matches!(incident.event, HostEvent::Rejoined(_))
             && record.subject == Some(incident.replica.into())
             && incident.at <= record.at
     })

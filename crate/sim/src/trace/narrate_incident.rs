@@ -3,7 +3,7 @@
 use crate::json::{millis, plain};
 use crate::raft::Micros;
 use crate::scenario::{Defence, Defenses, Rate};
-use crate::sim::cluster::incident::{Happened, Incident};
+use crate::sim::cluster::incident::{HostEvent, Incident};
 use crate::sim::replica::fault_state::Damage;
 
 use super::narrate::entries;
@@ -13,41 +13,41 @@ impl Incident {
     #[must_use]
     pub fn text(&self, defenses: Defenses) -> String {
         let who = self.replica;
-        match self.what {
-            Happened::Paused => format!("{who} is paused"),
-            Happened::Resumed { after } if defenses.on(Defence::ClockRunsInPause) => {
+        match self.event {
+            HostEvent::Paused => format!("{who} is paused"),
+            HostEvent::Resumed { after } if defenses.on(Defence::ClockRunsInPause) => {
                 format!("{who} resumes after {} ms", millis(after))
             }
-            Happened::Resumed { after } => {
+            HostEvent::Resumed { after } => {
                 format!(
                     "{who} resumes after {} ms, but by its count of ticks no time has passed",
                     millis(after)
                 )
             }
-            Happened::ClockRuns(rate) => format!("{who}'s clock {}", rate.text()),
-            Happened::ClockJumped(by) if defenses.on(Defence::MonotonicClock) => {
+            HostEvent::ClockRuns(rate) => format!("{who}'s clock {}", rate.text()),
+            HostEvent::ClockJumped(by) if defenses.on(Defence::MonotonicClock) => {
                 format!("{who}'s wall clock jumps {}; its monotonic clock does not", jump(by))
             }
-            Happened::ClockJumped(by) => {
+            HostEvent::ClockJumped(by) => {
                 format!("{who}'s wall clock jumps {}, and its timers and leases go by that clock", jump(by))
             }
-            Happened::Wiped => format!("{who}'s disk is wiped"),
-            Happened::Corrupted(index) => format!("Entry {index} on {who}'s disk is damaged"),
-            Happened::Truncated { from, last } => {
+            HostEvent::Wiped => format!("{who}'s disk is wiped"),
+            HostEvent::Corrupted(index) => format!("Entry {index} on {who}'s disk is damaged"),
+            HostEvent::Truncated { from, last } => {
                 format!(
                     "{who} cuts its log at the damaged entry {from}, and loses {}",
                     entries(last.0 - from.0 + 1)
                 )
             }
-            Happened::Refused(damage) => format!("{who} refuses to start: {}", damage.text()),
-            Happened::BackedUp { term, last } => {
+            HostEvent::Refused(damage) => format!("{who} refuses to start: {}", damage.text()),
+            HostEvent::BackedUp { term, last } => {
                 format!("{who}'s disk is backed up, in term {term} with {}", entries(last.0))
             }
-            Happened::Restored { from } => {
+            HostEvent::Restored { from } => {
                 format!("{who}'s disk is restored to its state at {} ms", millis(from))
             }
-            Happened::Rejoined(_) => format!("{who} gets an empty disk, and waits to be added"),
-            Happened::NoEffect(why) => format!("{who} {why}"),
+            HostEvent::Rejoined(_) => format!("{who} gets an empty disk, and waits to be added"),
+            HostEvent::NoEffect(why) => format!("{who} {why}"),
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::explain::laws::deciding_rule;
 use crate::measure::Measurement;
 use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, Term, majority_of};
 use crate::sim::{
-    Address, Body, Cluster, Envelope, Happened, MessageSummary, Record, RecordKind, Replica, Trace,
+    Address, Body, Cluster, Envelope, HostEvent, MessageSummary, Record, RecordKind, Replica, Trace,
 };
 
 use super::past;
@@ -115,7 +115,7 @@ impl<'a> Case<'a> {
             matches!(
                 record.kind,
                 RecordKind::Crashed { lost: 1.. } | RecordKind::Node(Event::Truncated { .. })
-            ) || self.is_incident(record, id, |incident| incident.what.loses_entries())
+            ) || self.is_incident(record, id, |incident| incident.event.loses_entries())
         };
         self.last(|record| record.subject == Some(id.into()) && loses(record)).is_some()
     }
@@ -372,7 +372,7 @@ impl<'a> Case<'a> {
             match record.kind {
                 _ if record.subject != Some(id.into()) => {}
                 _ if self
-                    .is_incident(record, id, |incident| matches!(incident.what, Happened::Rejoined(_))) =>
+                    .is_incident(record, id, |incident| matches!(incident.event, HostEvent::Rejoined(_))) =>
                 {
                     return (Configuration::default(), None);
                 }

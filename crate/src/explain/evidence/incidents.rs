@@ -3,7 +3,7 @@
 use crate::explain::answer::Reason;
 use crate::raft::{Configuration, Event, Log, Micros, NodeId, NodeSet, Rule};
 use crate::scenario::{Defence, Rate};
-use crate::sim::{Happened, Incident, Record, RecordKind, Replica};
+use crate::sim::{HostEvent, Incident, Record, RecordKind, Replica};
 
 use super::case::Case;
 
@@ -23,11 +23,11 @@ impl<'a> Case<'a> {
 
     /// The log that was on the disk before, if this record is of a wipe, a restore or a cut at a damaged entry.
     pub(crate) fn lost_log(self, record: &Record) -> Option<&'a Log> {
-        let id = self.cluster.incident(record).filter(|incident| incident.what.loses_entries())?.replica;
+        let id = self.cluster.incident(record).filter(|incident| incident.event.loses_entries())?.replica;
 
         let RecordKind::Incident(number) = record.kind else { return None };
         let earlier = self.cluster.incidents().iter().take(number);
-        let losses = earlier.filter(|incident| incident.replica == id && incident.what.loses_entries());
+        let losses = earlier.filter(|incident| incident.replica == id && incident.event.loses_entries());
         self.cluster.replica(id)?.lost_logs().get(losses.count())
     }
 
@@ -50,7 +50,7 @@ impl<'a> Case<'a> {
     /// The reason that a replica was paused at some time between `from` and `to`, if it was.
     pub(crate) fn was_paused(self, id: NodeId, from: Micros, to: Micros) -> Option<Reason> {
         let pause =
-            self.last_incident(id, |one| one.what == Happened::Paused && one.at < to && from < one.until)?;
+            self.last_incident(id, |one| one.event == HostEvent::Paused && one.at < to && from < one.until)?;
         let text = format!("{id} was paused at {} ms, and sent nothing during the pause.", self.at(pause));
         Some(Reason::of(text).since(self.moment(pause)))
     }
@@ -58,7 +58,7 @@ impl<'a> Case<'a> {
     /// The reason that a replica refuses to start, if it does.
     pub(crate) fn refuses(self, id: NodeId) -> Option<Reason> {
         let damage = self.cluster.replica(id)?.damage()?;
-        let refusal = self.last_incident(id, |incident| matches!(incident.what, Happened::Refused(_)));
+        let refusal = self.last_incident(id, |incident| matches!(incident.event, HostEvent::Refused(_)));
         let configuration = self.cluster.newest_configuration();
         let intact = self
             .cluster
@@ -86,20 +86,21 @@ impl<'a> Case<'a> {
     /// What is unusual about a replica's clock, as far as its node sees that.
     pub(crate) fn clock(self, replica: &Replica) -> Vec<Reason> {
         let (id, defenses) = (replica.id(), self.cluster.defenses());
-        let drifts = |what| matches!(what, Happened::ClockRuns(_)) && replica.clock_rate() != Rate::RIGHT;
-        let jumps = |what| matches!(what, Happened::ClockJumped(_)) && !defenses.on(Defence::MonotonicClock);
+        let drifts = |event| matches!(event, HostEvent::ClockRuns(_)) && replica.clock_rate() != Rate::RIGHT;
+        let jumps =
+            |event| matches!(event, HostEvent::ClockJumped(_)) && !defenses.on(Defence::MonotonicClock);
         let stood =
-            |what| matches!(what, Happened::Resumed { .. }) && !defenses.on(Defence::ClockRunsInPause);
-        let kinds: [&dyn Fn(Happened) -> bool; 3] = [&drifts, &jumps, &stood];
-        let found = kinds.iter().filter_map(|is| self.last_incident(id, |incident| is(incident.what)));
+            |event| matches!(event, HostEvent::Resumed { .. }) && !defenses.on(Defence::ClockRunsInPause);
+        let kinds: [&dyn Fn(HostEvent) -> bool; 3] = [&drifts, &jumps, &stood];
+        let found = kinds.iter().filter_map(|is| self.last_incident(id, |incident| is(incident.event)));
         found.map(|number| self.describe(number)).collect()
     }
 
     /// The reason that a replica which runs again has lost what it had stored.
     pub(crate) fn forgot(self, id: NodeId) -> Option<Reason> {
         let loss =
-            self.last_incident(id, |incident| incident.what.loses_entries()).filter(|_| self.is_up(id))?;
-        if Some(loss) == self.last_incident(id, |incident| matches!(incident.what, Happened::Rejoined(_))) {
+            self.last_incident(id, |incident| incident.event.loses_entries()).filter(|_| self.is_up(id))?;
+        if Some(loss) == self.last_incident(id, |incident| matches!(incident.event, HostEvent::Rejoined(_))) {
             let mut text = format!("{id} got an empty disk at {} ms.", self.at(loss));
             if self.rules().on(Rule::CandidateLogUpToDate) {
                 text = format!("{text} {JOINING}");

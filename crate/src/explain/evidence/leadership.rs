@@ -2,7 +2,7 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Event, Micros, Node, NodeId, Role, Term};
-use crate::sim::{Happened, Incident, Kind, MessageSummary, Outcome, Record, RecordKind, Replica};
+use crate::sim::{HostEvent, Incident, Kind, MessageSummary, Outcome, Record, RecordKind, Replica};
 
 use super::case::{Case, event_of};
 
@@ -254,7 +254,7 @@ impl<'a> Leadership<'a> {
         let at = case.at(stood);
         let heartbeat = case.cluster.blueprint_at(at).settings.heartbeat;
         let silences =
-            |one: &Incident| one.what == Happened::Paused && one.at.after(heartbeat) < at && at < one.until;
+            |one: &Incident| one.event == HostEvent::Paused && one.at.after(heartbeat) < at && at < one.until;
         let pause = case.first_between(self.begun..stood.max(self.begun), |record| {
             case.is_incident(record, who, silences)
         })?;

@@ -1,7 +1,7 @@
 //! Quotes a record in the past tense. The trace's own sentences are in the present, and stored goals depend on them.
 
 use crate::raft::Event;
-use crate::sim::{Cluster, Happened, NoticeKind, Record, RecordKind, describe};
+use crate::sim::{Cluster, HostEvent, NoticeKind, Record, RecordKind, describe};
 
 /// The trace's verbs whose past ends in "ed" in place of their "s" or "es".
 const REGULAR_VERBS: &str = "accepts acknowledges answers appends asks changes compacts conflicts contains \
@@ -38,7 +38,7 @@ fn lasts(record: &Record, cluster: &Cluster) -> bool {
     let Some(incident) = cluster.incident(record) else { return false };
     cluster
         .replica(incident.replica)
-        .is_some_and(|one| incident.what == Happened::ClockRuns(one.clock_rate()))
+        .is_some_and(|one| incident.event == HostEvent::ClockRuns(one.clock_rate()))
 }
 
 fn is_label(record: &Record, cluster: &Cluster) -> bool {

@@ -6,7 +6,7 @@ use crate::explain::evidence::incidents::{JOINING, REPLACE};
 use crate::explain::laws::Law;
 use crate::raft::{LogIndex, NodeId, NodeSet, ReadWay, Rule};
 use crate::scenario::Defence;
-use crate::sim::{Happened, Incident};
+use crate::sim::{HostEvent, Incident};
 
 /// What has happened to the hosts of the replicas that a question is about.
 pub(super) fn reasons(case: Case<'_>, question: Question) -> Vec<Reason> {
@@ -84,49 +84,52 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
     let forgets_vote = "Without its term and vote, the replica can also vote twice in one term.";
     let quote = |law: Law| Vec::from_iter(law.quote(case.cluster).map(Reason::of));
 
-    let texts: &[&str] = match incident.what {
-        Happened::Paused | Happened::Resumed { .. } | Happened::ClockRuns(_) | Happened::ClockJumped(_)
+    let texts: &[&str] = match incident.event {
+        HostEvent::Paused
+        | HostEvent::Resumed { .. }
+        | HostEvent::ClockRuns(_)
+        | HostEvent::ClockJumped(_)
             if !leases =>
         {
             return quote(Law::SafeWithoutClocks);
         }
-        Happened::Paused | Happened::Resumed { .. } if on(Defence::ClockRunsInPause) => &[
+        HostEvent::Paused | HostEvent::Resumed { .. } if on(Defence::ClockRunsInPause) => &[
             "The replica's clock keeps running during a pause, so the pause does not extend a lease (ClockRunsInPause).",
         ],
-        Happened::Paused | Happened::Resumed { .. } => &[
+        HostEvent::Paused | HostEvent::Resumed { .. } => &[
             "The replica counts time in ticks, and a paused process does not tick. So a lease can outlive the pause, while the others may elect a new leader (ClockRunsInPause is off).",
         ],
-        Happened::ClockRuns(_) => {
+        HostEvent::ClockRuns(_) => {
             let mut reasons = quote(Law::LeaseMargin);
             reasons.push(Reason::of(
                 "If a leader's lease outlasts its followers' promise not to vote, a read can be stale.",
             ));
             return reasons;
         }
-        Happened::ClockJumped(_) if on(Defence::MonotonicClock) => {
+        HostEvent::ClockJumped(_) if on(Defence::MonotonicClock) => {
             &["Timers and leases use a monotonic clock, which never jumps (MonotonicClock)."]
         }
-        Happened::ClockJumped(_) => &[
+        HostEvent::ClockJumped(_) => &[
             "A jump back makes a leader's lease last longer. A jump ahead ends a follower's promise not to vote early (MonotonicClock is off).",
         ],
-        Happened::Wiped if !on(Defence::RefuseEmptyDisk) => {
+        HostEvent::Wiped if !on(Defence::RefuseEmptyDisk) => {
             &[forgets, forgets_vote, "It started anyway, because RefuseEmptyDisk is off."]
         }
-        Happened::Corrupted(_) | Happened::Truncated { .. } if !on(Defence::RefuseDamagedLog) => &[
+        HostEvent::Corrupted(_) | HostEvent::Truncated { .. } if !on(Defence::RefuseDamagedLog) => &[
             forgets,
             "It mistook the corruption for a torn write and continued, because RefuseDamagedLog is off.",
         ],
-        Happened::Wiped | Happened::Corrupted(_) | Happened::Truncated { .. } | Happened::Refused(_) => {
+        HostEvent::Wiped | HostEvent::Corrupted(_) | HostEvent::Truncated { .. } | HostEvent::Refused(_) => {
             &[forgets, "So the replica stays down, which the others see as a crash.", REPLACE]
         }
-        Happened::BackedUp { .. } => &["A backup changes nothing until it is restored."],
-        Happened::Restored { .. } => &[
+        HostEvent::BackedUp { .. } => &["A backup changes nothing until it is restored."],
+        HostEvent::Restored { .. } => &[
             forgets,
             forgets_vote,
             "Nothing on a restored disk shows that it is old. Never restore a single replica: remove it from the configuration, and then let it rejoin with an empty disk, or add a spare. A backup is for a new cluster.",
         ],
-        Happened::Rejoined(_) if !Law::LeaderCompleteness.holds(case.cluster) => &[],
-        Happened::Rejoined(_) => {
+        HostEvent::Rejoined(_) if !Law::LeaderCompleteness.holds(case.cluster) => &[],
+        HostEvent::Rejoined(_) => {
             &["This is safe, because the replica is not in the committed configuration.", JOINING]
         }
         _ => &[],

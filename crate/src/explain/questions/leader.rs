@@ -225,7 +225,7 @@ fn second_leader(case: Case<'_>, id: NodeId, first: NodeId, term: Term) -> Reaso
         let (Some(one), Some(other)) = (vote_for(id), vote_for(first)) else { continue };
         let between = one.min(other)..one.max(other);
         let loss = case.first_between(between.clone(), |record| {
-            case.is_incident(record, voter, |incident| incident.what.replaces_disk())
+            case.is_incident(record, voter, |incident| incident.event.replaces_disk())
         });
         if let Some(loss) = loss {
             let text = format!(

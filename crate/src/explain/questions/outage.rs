@@ -10,7 +10,7 @@ use crate::explain::trouble::lasting;
 use crate::explain::words::{Tense, sentence};
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
 use crate::raft::{Event, Micros, NodeId};
-use crate::sim::{ClientId, Exchange, Happened, Incident, RecordKind};
+use crate::sim::{ClientId, Exchange, HostEvent, Incident, RecordKind};
 
 use super::{leader, request};
 
@@ -136,7 +136,7 @@ fn earlier_faults(case: Case<'_>, at: Micros) -> Option<Reason> {
         });
         case.crash_before(end, id).filter(|&crash| Some(crash) > restart)
     };
-    let is_freeze = |incident: &Incident| incident.what == Happened::Paused && incident.until >= at;
+    let is_freeze = |incident: &Incident| incident.event == HostEvent::Paused && incident.until >= at;
     let freeze = |id| case.last_before(end, |record| case.is_incident(record, id, is_freeze));
 
     let stops = everyone.iter().filter_map(|id| crash(id).or_else(|| freeze(id)));

@@ -136,7 +136,7 @@ fn lost_entries(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
         RecordKind::Node(Event::Truncated { from, .. }) if !case.rules().on(Rule::TruncateOnlyOnConflict) => {
             record.subject == Some(id.into()) && from <= matched
         }
-        _ => case.is_incident(record, id, |incident| incident.what.loses_entries()),
+        _ => case.is_incident(record, id, |incident| incident.event.loses_entries()),
     })?;
 
     let mut text = format!(

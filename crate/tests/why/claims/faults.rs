@@ -3,7 +3,7 @@
 use raft_playground::explain::Question;
 use raft_playground::raft::{Event, NodeId, ReadWay};
 use raft_playground::scenario::Defence;
-use raft_playground::sim::Happened;
+use raft_playground::sim::HostEvent;
 use raft_playground::sim::{Outcome, RecordKind};
 
 use super::{Claim, Said, replica};
@@ -119,7 +119,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("$ lost part or all of its disk", |said, found| {
         let incident = said.cluster.incident(&said.cited_record(0)?)?;
-        Some(incident.replica == found.ids[0] && incident.what.loses_entries())
+        Some(incident.replica == found.ids[0] && incident.event.loses_entries())
     }),
 ];
 
@@ -147,5 +147,5 @@ fn has_lost_disk(said: &Said<'_>) -> bool {
     said.cluster
         .incidents()
         .iter()
-        .any(|one| one.what.loses_entries() || matches!(one.what, Happened::Corrupted(_)))
+        .any(|one| one.event.loses_entries() || matches!(one.event, HostEvent::Corrupted(_)))
 }

@@ -8,7 +8,7 @@ use crate::sim::replica::disk::Disk;
 use crate::sim::replica::fault_state::{Backup, Damage};
 
 use super::Cluster;
-use super::incident::Happened;
+use super::incident::HostEvent;
 
 #[doc(hidden)]
 impl Cluster {
@@ -52,11 +52,11 @@ impl Cluster {
     fn pause(&mut self, id: NodeId) {
         let replica = &mut self.replicas[id.index()];
         if replica.node().is_none() {
-            self.record_incident(id, Happened::NoEffect("is down, so it cannot be paused"));
+            self.record_incident(id, HostEvent::NoEffect("is down, so it cannot be paused"));
             return;
         }
         if replica.is_paused() {
-            self.record_incident(id, Happened::NoEffect("is paused already"));
+            self.record_incident(id, HostEvent::NoEffect("is paused already"));
             return;
         }
 
@@ -66,12 +66,12 @@ impl Cluster {
             fault_state.clock.stop(self.now);
         }
 
-        self.record_incident(id, Happened::Paused);
+        self.record_incident(id, HostEvent::Paused);
     }
 
     fn resume(&mut self, id: NodeId) {
         let Some(after) = self.end_pause(id) else {
-            self.record_incident(id, Happened::NoEffect("is not paused, so it cannot resume"));
+            self.record_incident(id, HostEvent::NoEffect("is not paused, so it cannot resume"));
             return;
         };
 
@@ -82,7 +82,7 @@ impl Cluster {
         };
         let unread = &mut self.replicas[id.index()].backlog.unread;
         unread.make_contiguous().sort_by_key(|&(_, slot)| is_from_replica(slot));
-        self.record_incident(id, Happened::Resumed { after });
+        self.record_incident(id, HostEvent::Resumed { after });
     }
 
     /// Ends the pause of a replica that resumes or has crashed. Returns how long the pause lasted, if there was one.
@@ -116,10 +116,10 @@ impl Cluster {
         state.jumped = state.jumped.saturating_add(wall_jump);
 
         if let Some(rate) = rate {
-            self.record_incident(id, Happened::ClockRuns(rate));
+            self.record_incident(id, HostEvent::ClockRuns(rate));
         }
         if let Some(jump) = jump {
-            self.record_incident(id, Happened::ClockJumped(jump));
+            self.record_incident(id, HostEvent::ClockJumped(jump));
         }
     }
 
@@ -129,7 +129,7 @@ impl Cluster {
         let damage = self.defenses.on(Defence::RefuseEmptyDisk).then_some(Damage::Empty);
         self.replace_disk(id, (HardState::default(), Log::default()), damage);
         self.replicas[id.index()].invitation = None;
-        self.record_incident(id, Happened::Wiped);
+        self.record_incident(id, HostEvent::Wiped);
 
         self.restart(id);
     }
@@ -141,19 +141,19 @@ impl Cluster {
 
         let from = index.unwrap_or(last);
         if from <= log.snapshot_index() || from > last {
-            self.record_incident(id, Happened::NoEffect("has no such entry on its disk to damage"));
+            self.record_incident(id, HostEvent::NoEffect("has no such entry on its disk to damage"));
             return;
         }
 
         self.with_replica(id, Replica::crash);
-        self.record_incident(id, Happened::Corrupted(from));
+        self.record_incident(id, HostEvent::Corrupted(from));
 
         if self.defenses.on(Defence::RefuseDamagedLog) {
             self.replicas[id.index()].fault_state_mut().damage = Some(Damage::Entry(from));
         } else {
             log.truncate(from);
             self.replace_disk(id, (hard_state, log), None);
-            self.record_incident(id, Happened::Truncated { from, last });
+            self.record_incident(id, HostEvent::Truncated { from, last });
         }
         self.restart(id);
     }
@@ -161,15 +161,15 @@ impl Cluster {
     fn back_up(&mut self, id: NodeId) {
         let replica = &mut self.replicas[id.index()];
         if replica.damage().is_some() {
-            self.record_incident(id, Happened::NoEffect("has no sound disk to back up"));
+            self.record_incident(id, HostEvent::NoEffect("has no sound disk to back up"));
             return;
         }
 
         let (hard_state, log) = replica.disk().durable();
-        let what = Happened::BackedUp { term: hard_state.term, last: log.last_index() };
+        let event = HostEvent::BackedUp { term: hard_state.term, last: log.last_index() };
         replica.fault_state_mut().backup =
             Backup { at: self.now, hard_state, log: log.clone(), invitation: replica.invitation };
-        self.record_incident(id, what);
+        self.record_incident(id, event);
     }
 
     /// Restarts a replica from its backup. There is no defense against this: nothing on an old copy shows that it is old.
@@ -180,7 +180,7 @@ impl Cluster {
             self.replicas[id.index()].fault_state_mut().backup.clone();
         self.replace_disk(id, (hard_state, log), None);
         self.replicas[id.index()].invitation = invitation;
-        self.record_incident(id, Happened::Restored { from: at });
+        self.record_incident(id, HostEvent::Restored { from: at });
 
         self.restart(id);
     }
@@ -190,7 +190,7 @@ impl Cluster {
         let invitation = match self.invitation_for(id) {
             Ok(invitation) => invitation,
             Err(why) => {
-                self.record_incident(id, Happened::NoEffect(why));
+                self.record_incident(id, HostEvent::NoEffect(why));
                 return;
             }
         };
@@ -199,7 +199,7 @@ impl Cluster {
         let hard_state = HardState { term: invitation.term, voted_for: None };
         self.replace_disk(id, (hard_state, Log::default()), None);
         self.replicas[id.index()].invitation = Some(invitation);
-        self.record_incident(id, Happened::Rejoined(invitation));
+        self.record_incident(id, HostEvent::Rejoined(invitation));
 
         self.restart(id);
     }
@@ -236,7 +236,7 @@ impl Cluster {
     /// Restarts a replica, unless it refuses to start from its disk.
     pub(in crate::sim) fn restart(&mut self, id: NodeId) {
         match self.replica(id).and_then(Replica::damage) {
-            Some(damage) => self.record_incident(id, Happened::Refused(damage)),
+            Some(damage) => self.record_incident(id, HostEvent::Refused(damage)),
             None => self.with_replica(id, Replica::restart),
         }
     }

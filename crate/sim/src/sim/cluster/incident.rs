@@ -19,12 +19,12 @@ pub struct Incident {
     /// The replica.
     pub replica: NodeId,
     /// What happened.
-    pub what: Happened,
+    pub event: HostEvent,
 }
 
 /// What happened to a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Happened {
+pub enum HostEvent {
     /// The process was paused.
     Paused,
     /// The process resumed.
@@ -74,7 +74,7 @@ enum Loss {
     Disk,
 }
 
-impl Happened {
+impl HostEvent {
     /// Whether the replica has lost entries that were durable.
     #[must_use]
     pub const fn loses_entries(self) -> bool {
@@ -138,10 +138,10 @@ impl Cluster {
         self.incidents.get(number)
     }
 
-    pub(super) fn record_incident(&mut self, replica: NodeId, what: Happened) {
+    pub(super) fn record_incident(&mut self, replica: NodeId, event: HostEvent) {
         self.record(Some(replica.into()), RecordKind::Incident(self.incidents.len()));
 
-        let until = if what == Happened::Paused { Micros::NEVER } else { self.now };
-        self.incidents.push(Incident { at: self.now, until, replica, what });
+        let until = if event == HostEvent::Paused { Micros::NEVER } else { self.now };
+        self.incidents.push(Incident { at: self.now, until, replica, event });
     }
 }

@@ -9,7 +9,7 @@ use crate::scenario::{ClusterAction, FaultKind, FaultTarget};
 use crate::trace::record::{Record, RecordKind};
 
 use super::Cluster;
-use super::incident::Happened;
+use super::incident::HostEvent;
 
 /// Something that was done to the cluster. Its effects, such as a crash, have their usual records.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ impl Cluster {
     #[must_use]
     pub fn is_refusal(&self, record: &Record, must_hit: bool) -> bool {
         if let Some(incident) = self.incident(record) {
-            matches!(incident.what, Happened::NoEffect(_))
+            matches!(incident.event, HostEvent::NoEffect(_))
         } else if let Some(notice) = self.notice(record) {
             match notice.kind {
                 NoticeKind::NoEffect(_) => true,
