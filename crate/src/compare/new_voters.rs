@@ -49,7 +49,7 @@ impl NewVoters {
         let earlier = voters.without(self.waiting).iter();
         let up: NodeSet = earlier.filter(|id| cluster.replicas()[id.index()].node().is_some()).collect();
 
-        let reached_by = |id| up.without(cluster.post().network.cuts_from(id)).len();
+        let reached_by = |id| up.without(cluster.transport().network.cuts_from(id)).len();
         up.iter().all(|id| 2 * reached_by(id) <= voters.len())
     }
 }

@@ -154,8 +154,8 @@ impl Watcher for Diagram {
             match record.kind {
                 RecordKind::Ended { how, .. } => self.ended(record, how),
                 RecordKind::Handled { how: Handled::Delivered | Handled::Delayed, .. } => {
-                    let slot = record.message.and_then(|id| cluster.post().slot_of(id));
-                    if let Some(envelope) = slot.and_then(|slot| cluster.post().envelope(slot)) {
+                    let slot = record.message.and_then(|id| cluster.transport().slot_of(id));
+                    if let Some(envelope) = slot.and_then(|slot| cluster.transport().envelope(slot)) {
                         self.arrows.arrives(envelope);
                     }
                 }
@@ -167,7 +167,7 @@ impl Watcher for Diagram {
         }
         self.lives.note(cluster);
         self.waits.note(cluster);
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             let operation = self.operations.of_message(&envelope.body, cluster);
             self.density.sent(self.row(envelope.from), envelope.body.kind(), envelope.sent);
             self.arrows.begin(envelope, operation);

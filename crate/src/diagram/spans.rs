@@ -123,7 +123,7 @@ pub(super) struct Cuts {
 impl Cuts {
     /// Records the cuts if they have changed.
     pub(super) fn note(&mut self, cluster: &Cluster) {
-        let (now, network) = (cluster.now(), &cluster.post().network);
+        let (now, network) = (cluster.now(), &cluster.transport().network);
         let cuts: Vec<u32> =
             cluster.blueprint().roster.replicas.iter().map(|from| network.cuts_from(from).0).collect();
         if self.since.last().is_none_or(|(_, before)| *before != cuts) {

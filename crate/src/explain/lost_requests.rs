@@ -18,7 +18,7 @@ pub(super) fn is_lost_for_good(cluster: &Cluster, exchange: &Exchange) -> bool {
 
 /// The message that carries a request or its answer.
 pub(super) fn in_flight(cluster: &Cluster, request: RequestId) -> Option<&Envelope> {
-    cluster.post().in_flight().find(|envelope| {
+    cluster.transport().in_flight().find(|envelope| {
         matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == request)
     })
 }

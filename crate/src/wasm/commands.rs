@@ -121,7 +121,7 @@ impl Simulation {
     pub fn message_commands(&self, slot: u32) -> Result<Ts<MessageCommands>, JsValue> {
         let mut view = MessageCommands::default();
 
-        match self.moment.cluster.post().envelope(Slot(slot)).map(|envelope| &envelope.body) {
+        match self.moment.cluster.transport().envelope(Slot(slot)).map(|envelope| &envelope.body) {
             Some(Body::Request { op, mark, .. }) => view.command = Some(CommandView::of_op(op, *mark)),
             Some(Body::Raft(Message::AppendEntries { previous_index, entries, .. })) => {
                 for (index, entry) in (previous_index.0 + 1..).zip(entries.as_slice()) {

@@ -5,7 +5,7 @@
 
 use core::arch::wasm32::memory_size;
 
-use crate::sim::{Cluster, Ended, Envelope, MessageId, Outcome, Post, Slot};
+use crate::sim::{Cluster, Ended, Envelope, MessageId, Outcome, Slot, Transport};
 
 use super::packed::{self, header};
 use super::room::Room;
@@ -39,17 +39,17 @@ impl Handover {
     pub fn fill(&mut self, cluster: &mut Cluster) {
         self.room.keep_ahead();
         self.outbox.clear();
-        self.outbox.extend(cluster.post().tickets().iter().map(packed::ticket));
-        cluster.post_mut().clear_fresh();
+        self.outbox.extend(cluster.transport().tickets().iter().map(packed::ticket));
+        cluster.transport_mut().clear_fresh();
         self.header[header::NEXT_DEADLINE] = packed::time(cluster.next_deadline());
         self.header[header::SENDS] = f64::from(self.outbox.len() as u32);
         self.header[header::OUTBOX] = f64::from(self.outbox.as_ptr() as u32);
     }
 
     /// Writes records for the messages in flight that were sent since the last call.
-    pub fn write_flights(&mut self, post: &Post) {
-        post.by_slot().for_each(|(slot, envelope)| self.write_flight(slot, envelope));
-        self.written = post.last_id();
+    pub fn write_flights(&mut self, transport: &Transport) {
+        transport.by_slot().for_each(|(slot, envelope)| self.write_flight(slot, envelope));
+        self.written = transport.last_id();
     }
 
     fn write_flight(&mut self, slot: Slot, envelope: &Envelope) {
@@ -65,8 +65,8 @@ impl Handover {
     }
 
     /// Call this when the cluster has gone to another moment: the queue restores the flight records by itself.
-    pub const fn go_to(&mut self, post: &Post) {
-        self.written = post.last_id();
+    pub const fn go_to(&mut self, transport: &Transport) {
+        self.written = transport.last_id();
     }
 
     /// Sets when the next action is due; infinity means never.

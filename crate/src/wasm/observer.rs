@@ -19,7 +19,7 @@ impl Observer {
         }
     }
 
-    /// Takes in one event. The post still lists the messages that it sent.
+    /// Takes in one event. The transport still lists the messages that it sent.
     pub(super) fn note(&mut self, cluster: &Cluster, records: &[Record]) {
         match self {
             Self::Journal(journal) => journal.note(cluster, records),

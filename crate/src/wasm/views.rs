@@ -476,7 +476,7 @@ pub struct CountersView {
 
 impl CountersView {
     pub(super) fn new(cluster: &Cluster, checker: &Checker) -> Self {
-        let counters = cluster.post().counters;
+        let counters = cluster.transport().counters;
         Self {
             processed: counters.processed as f64,
             messages: counters.messages as f64,

@@ -118,7 +118,7 @@ fn identical_logs_share_memory() {
     let mut trial = Trial::of(5);
     let leader = trial.elects();
     writes(&mut trial, leader, 300);
-    trial.runs_until(60_000, |cluster| cluster.post().counters.processed > 10_000);
+    trial.runs_until(60_000, |cluster| cluster.transport().counters.processed > 10_000);
     trial.assert_agreement();
     let replicas = trial.cluster().replicas().iter();
     let logs = replicas.flat_map(|replica| [replica.log(), replica.disk().durable().1]);
@@ -223,7 +223,7 @@ struct Carried(usize);
 
 impl Watcher for Carried {
     fn see(&mut self, cluster: &Cluster, _: &[Record]) {
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             if let Body::Raft(Message::AppendEntries { entries, .. }) = &envelope.body {
                 let payloads = entries.as_slice().iter().map(|entry| &entry.payload);
                 self.0 += payloads
@@ -246,6 +246,6 @@ fn each_byte_of_a_command_goes_to_each_follower_once() {
     scenario.network.latency_most = scenario.network.latency_least;
     let mut run = Run::new(&scenario, Carried::default());
     run.run_until(Micros::from_millis(3_000));
-    assert_eq!(run.cluster().post().counters.ok, 10);
+    assert_eq!(run.cluster().transport().counters.ok, 10);
     assert_eq!(run.watcher.0, 4 * (1..=10).map(|nth| put(nth).encode().len()).sum::<usize>());
 }

@@ -28,7 +28,7 @@ fn a_client_that_looks_for_the_leader_follows_redirects_until_it_is_done() {
         trial.puts("x", &number.to_string());
     }
     assert_eq!(trial.gets("x"), "9");
-    let figures = trial.cluster().post().counters;
+    let figures = trial.cluster().transport().counters;
     assert_eq!((figures.ok, figures.requests), (11, 11));
     assert!(figures.redirected <= 1, "once it knows that {leader} leads, it asks there");
 }
@@ -51,17 +51,17 @@ fn a_request_that_does_not_reach_the_leader_waits_at_a_follower_for_the_next_one
     let leader = trial.elects();
     trial.runs(200);
     trial.puts("x", "1");
-    let before = trial.cluster().post().counters.redirected;
+    let before = trial.cluster().transport().counters.redirected;
     trial.crashes(&[leader]);
     // The followers know the leader as the client does, and do not know yet that it is gone.
     let request = trial.asks(put("x", "2"));
     trial.runs(60);
     assert_eq!(trial.answer(request), None);
-    assert_eq!(trial.cluster().post().counters.redirected, before, "it is not sent to and fro");
+    assert_eq!(trial.cluster().transport().counters.redirected, before, "it is not sent to and fro");
     trial.elects_other_than(&[leader]);
     trial.runs(500);
     assert_eq!(trial.answer(request), Some(Reply::Ok(None)));
-    assert!(trial.cluster().post().counters.redirected <= before + 2);
+    assert!(trial.cluster().transport().counters.redirected <= before + 2);
 }
 
 #[test]

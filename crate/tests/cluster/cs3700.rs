@@ -13,7 +13,7 @@ fn known_leader() -> (Trial, NodeId) {
     let mut trial = Trial::of(5);
     let leader = trial.elects();
     trial.runs(200);
-    let believed = trial.cluster().post().grader.believed_leader;
+    let believed = trial.cluster().transport().grader.believed_leader;
     assert_eq!(believed, Some(leader), "every message names the leader");
     (trial, leader)
 }
@@ -66,7 +66,7 @@ fn a_hard_partition_has_a_leader_again_and_heals() {
         let (mut trial, _) = known_leader();
         for round in 0..3 {
             trial.does(Action::Cs3700(Cs3700Event::PartHard));
-            assert_eq!(trial.cluster().post().grader.believed_leader, None, "beliefs are reset");
+            assert_eq!(trial.cluster().transport().grader.believed_leader, None, "beliefs are reset");
             trial.elects();
             trial.runs(2_000).does(Action::Cs3700(Cs3700Event::PartEnd));
             trial.elects();
@@ -111,7 +111,7 @@ fn the_bundled_tests_break_no_invariant_and_nearly_all_requests_are_answered() {
             scenario.seed = seed;
             let mut trial = Trial::new(&scenario);
             trial.runs(60_000);
-            let figures = trial.cluster().post().counters;
+            let figures = trial.cluster().transport().counters;
             let least = figures.requests * percent / 100;
             assert!(figures.requests >= 200, "{name}: {} requests", figures.requests);
             assert!(figures.ok >= least, "{name}, seed {seed}: {} of {} ok", figures.ok, figures.requests);

@@ -37,7 +37,8 @@ impl Watcher for Beside {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.diagram.see(cluster, records);
         let now = cluster.now();
-        let in_flight: BTreeSet<MessageId> = cluster.post().in_flight().map(|envelope| envelope.id).collect();
+        let in_flight: BTreeSet<MessageId> =
+            cluster.transport().in_flight().map(|envelope| envelope.id).collect();
         for id in self.in_flight.difference(&in_flight) {
             let recorded = records.iter().find_map(|record| match record.kind {
                 RecordKind::Ended { how, .. } if record.message == Some(*id) => Some(how),
@@ -47,7 +48,7 @@ impl Watcher for Beside {
             seen.end = Some((now, recorded.unwrap_or(Outcome::Delivered)));
         }
         self.in_flight = in_flight;
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             let seen = Seen { from: envelope.from, sent: envelope.sent, end: None };
             self.messages.insert(envelope.id, seen);
         }

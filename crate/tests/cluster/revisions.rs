@@ -58,7 +58,7 @@ fn long_outage(revision: u8, retry_ms: u32) -> Value {
 #[test]
 fn an_outage_costs_events_in_proportion_to_its_requests() {
     let events_per_request = |revision, until_ms| {
-        let counters = play(&long_outage(revision, 0), until_ms).cluster().post().counters;
+        let counters = play(&long_outage(revision, 0), until_ms).cluster().transport().counters;
         counters.processed / counters.requests
     };
 

@@ -200,7 +200,7 @@ impl Trial {
 
     /// How many messages replicas have sent each other.
     pub(crate) fn messages(&self) -> u64 {
-        self.cluster().post().counters.messages
+        self.cluster().transport().counters.messages
     }
 }
 

@@ -61,8 +61,8 @@ impl Schedule {
     /// Adds the newly sent messages to those in flight.
     fn take_note(&mut self) {
         self.cluster.clear_records();
-        self.in_flight.extend(self.cluster.post().fresh().map(|(slot, _)| slot));
-        self.cluster.post_mut().clear_fresh();
+        self.in_flight.extend(self.cluster.transport().fresh().map(|(slot, _)| slot));
+        self.cluster.transport_mut().clear_fresh();
     }
 
     fn next(&mut self, draws: &mut Draws<'_>) {
@@ -97,7 +97,7 @@ impl Schedule {
 
     /// A message is handled in an event of its own, as by any driver.
     fn begin(&mut self, slot: Slot, handling: Handling) {
-        let id = self.cluster.post().envelope(slot).map(|envelope| envelope.id);
+        let id = self.cluster.transport().envelope(slot).map(|envelope| envelope.id);
         self.cluster.act(&Action::Message(id.unwrap_or_default(), handling), self.now);
     }
 
@@ -143,9 +143,9 @@ impl Schedule {
     /// Delivers this message at once, from any sender.
     fn inject(&mut self, draws: &mut Draws<'_>, to: NodeId, message: Message) {
         let from = someone(draws, self.replicas());
-        self.cluster.post_mut().send(self.now, from.into(), to.into(), None, Body::Raft(message));
-        let sent: Vec<Slot> = self.cluster.post().fresh().map(|(slot, _)| slot).collect();
-        self.cluster.post_mut().clear_fresh();
+        self.cluster.transport_mut().send(self.now, from.into(), to.into(), None, Body::Raft(message));
+        let sent: Vec<Slot> = self.cluster.transport().fresh().map(|(slot, _)| slot).collect();
+        self.cluster.transport_mut().clear_fresh();
         for slot in sent {
             self.cluster.deliver(slot, self.now);
         }

@@ -50,7 +50,7 @@ impl Picture {
         let longest = cluster.replicas().iter().map(|replica| replica.log().last_index().0).max();
         let first = longest.unwrap_or_default().saturating_sub(MAX_ENTRIES) + 1;
         let replicas = cluster.replicas();
-        let network = &cluster.post().network;
+        let network = &cluster.transport().network;
         let pairs = replicas.iter().flat_map(|one| replicas.iter().map(move |other| (one, other)));
         let cuts = pairs.filter(|(one, other)| network.is_cut((one.id(), other.id())));
         Self {

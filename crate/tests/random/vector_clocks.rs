@@ -65,7 +65,7 @@ impl Reader {
             |record: &&Record| matches!(record.kind, RecordKind::Handled { how: Handled::Duplicated, .. });
         let original = records.iter().find(duplicated).and_then(|record| record.message);
         let mut events = events.iter();
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             let Envelope { id, from, to, copy, body, .. } = envelope;
             let words = format!("{from} sends {} to {to}: ", body.kind().name());
             let has_words = |event: &&Event| event.text.starts_with(&words);

@@ -173,7 +173,7 @@ impl Watcher for Refuter {
             self.check_receiver(node, &message, records);
         }
 
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             self.check_sent(envelope);
         }
         if let Some(node) = cluster.active_replica().and_then(|id| node_at(id.into())) {

@@ -186,7 +186,7 @@ impl Work {
     pub fn run(load: Load, puts: u64, watcher: impl Watcher) -> Self {
         let mut run = Run::new(&load.scenario(), watcher);
         assert!(run.run_until_that(ELECTION, |cluster| leader(cluster).is_some()));
-        let messages_before = run.cluster().post().counters.messages;
+        let messages_before = run.cluster().transport().counters.messages;
         let mut proposer = Proposer::new(load, puts, run.cluster());
         loop {
             if proposer.wants(run.cluster()) {
@@ -198,6 +198,6 @@ impl Work {
             run.step();
         }
         proposer.check(run.cluster());
-        Self { puts, messages: run.cluster().post().counters.messages - messages_before }
+        Self { puts, messages: run.cluster().transport().counters.messages - messages_before }
     }
 }

@@ -112,7 +112,7 @@ impl Loaded {
     pub fn begin(&mut self, now: f64) -> bool {
         let cluster = self.core.cluster();
         if leader(cluster).is_some() {
-            self.messages_before = cluster.post().counters.messages;
+            self.messages_before = cluster.transport().counters.messages;
             self.proposer = Some(Proposer::new(self.load, self.puts, cluster));
             self.invite(now);
         }
@@ -129,7 +129,7 @@ impl Loaded {
     pub fn messages(&self) -> f64 {
         let cluster = self.core.cluster();
         self.proposer.iter().for_each(|proposer| proposer.check(cluster));
-        (cluster.post().counters.messages - self.messages_before) as f64
+        (cluster.transport().counters.messages - self.messages_before) as f64
     }
 
     /// Lets the queue call [`Loaded::act`] next if there is something to propose. Returns whether there is.

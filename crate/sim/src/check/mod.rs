@@ -360,7 +360,7 @@ impl Checker {
                 ref kind => Self::look_at_the_rest(ledgers, broken, &mut look, kind),
             }
         }
-        for (_, envelope) in cluster.post().fresh() {
+        for (_, envelope) in cluster.transport().fresh() {
             if let (Body::Raft(message), Address::Replica(to)) = (&envelope.body, envelope.to) {
                 Self::sent(ledgers, broken, &look, message, to);
             }
@@ -440,7 +440,7 @@ fn needed_from(cluster: &Cluster) -> LogIndex {
         Pace::Snapshot { snapshot, .. } => Some(snapshot.last_index),
         Pace::Probe { .. } | Pace::Replicate { .. } => None,
     });
-    let carried = cluster.post().in_flight().filter_map(|envelope| match &envelope.body {
+    let carried = cluster.transport().in_flight().filter_map(|envelope| match &envelope.body {
         Body::Raft(
             Message::AppendEntries { previous_index: before, .. }
             | Message::InstallSnapshot { last_index: before, .. },

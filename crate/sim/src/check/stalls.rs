@@ -45,7 +45,7 @@ pub fn stalls(
     changes.sort_by_cached_key(|&(at, _)| at);
     let first_loss = cluster
         .around_change(0)
-        .map_or_else(|| cluster.post().network.settings().loss, |[before, _]| before.network.loss);
+        .map_or_else(|| cluster.transport().network.settings().loss, |[before, _]| before.network.loss);
     let founders = Configuration { voters: blueprint.roster.founders, ..Configuration::default() };
     let mut network = Network {
         up: blueprint.roster.replicas,

@@ -63,7 +63,13 @@ fn sent(run: &Run<Checker>, from: NodeId, to: NodeId, message: Message) -> Vec<V
     assert_eq!(checker.violation(), None, "the run itself breaks nothing");
     let mut cluster: Cluster = run.cluster().clone();
     let now = cluster.now();
-    cluster.post_mut().send(now, Address::Replica(from), Address::Replica(to), None, Body::Raft(message));
+    cluster.transport_mut().send(
+        now,
+        Address::Replica(from),
+        Address::Replica(to),
+        None,
+        Body::Raft(message),
+    );
     checker.look_at(from, &cluster, &[]);
     checker.violations().to_vec()
 }

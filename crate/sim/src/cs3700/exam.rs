@@ -15,8 +15,8 @@ use crate::json::{BadInput, written};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Revision, read_action};
 use crate::sim::{
-    Action, Address, Body, ClientContext, ClientId, Clients, Cs3700Event, Exchange, Generator, Network, Post,
-    Record, Reply, RequestId, Scenario, Script, Slot, Target,
+    Action, Address, Body, ClientContext, ClientId, Clients, Cs3700Event, Exchange, Generator, Network,
+    Record, Reply, RequestId, Scenario, Script, Slot, Target, Transport,
 };
 
 use super::grading::{Meter, Report, report};
@@ -33,7 +33,7 @@ pub struct Exam {
     clients: Clients,
     generator: Generator,
     script: Script,
-    post: Post,
+    transport: Transport,
     /// The replicas whose programs run.
     running: NodeSet,
     meter: Meter,
@@ -79,9 +79,9 @@ impl Exam {
     #[must_use]
     pub fn new(test: &TestFile, seed: u64) -> Self {
         let TestFile { scenario, bounds } = test.clone();
-        let mut post = Post::new(Network::new(scenario.network.clone(), seed), seed);
-        post.grader.books = Some(Box::default());
-        post.grader.version = scenario.grader_version();
+        let mut transport = Transport::new(Network::new(scenario.network.clone(), seed), seed);
+        transport.grader.books = Some(Box::default());
+        transport.grader.version = scenario.grader_version();
         let mut clients = Clients::new(scenario.clients, seed, Revision::FIRST.behavior());
         clients.tune(Some(scenario.asking.retry), Some(scenario.asking.sessions));
         Self {
@@ -89,7 +89,7 @@ impl Exam {
             clients,
             generator: Generator::new(scenario.workload.clone(), seed),
             script: Script::new(scenario.script.clone()),
-            post,
+            transport,
             running: NodeSet::first(scenario.replicas),
             meter: Meter::new(&scenario, &bounds),
             now: Micros::ZERO,
@@ -145,14 +145,14 @@ impl Exam {
         match what {
             Said::Hello => {
                 if let Some(sender) = sender {
-                    self.post.grader.greet(sender);
+                    self.transport.grader.greet(sender);
                     output.hello = Some(self.address(sender));
                 }
             }
             Said::ToReplicas(all) => {
                 // A broadcast is counted as if its sender were one of the replicas.
                 let others = usize::from(self.participants.replicas) - 1;
-                self.post.counters.messages += all.len().min(others) as u64;
+                self.transport.counters.messages += all.len().min(others) as u64;
                 for to in all.iter() {
                     if self.arrives(src, to) && self.knows(to) && self.running.contains(to) {
                         output.letters.push(OutgoingDatagram { to: self.address(to), text: text.into() });
@@ -174,7 +174,7 @@ impl Exam {
 
     /// A sender that is not a replica is outside every partition.
     fn hear(&mut self, src: Option<NodeId>, leader: Option<NodeId>) {
-        let grader = &mut self.post.grader;
+        let grader = &mut self.transport.grader;
         match src {
             Some(src) => grader.hear(src, leader),
             None if grader.partition.is_none() => grader.believed_leader = leader,
@@ -185,18 +185,21 @@ impl Exam {
     /// Whether a message is delivered: both ends are on the same side of the partition, and it is not lost.
     fn arrives(&mut self, src: Option<NodeId>, to: NodeId) -> bool {
         let ends = src.map_or(NodeSet::default(), NodeSet::only).with(NodeSet::only(to));
-        let within =
-            self.post.grader.partition.map_or(0, |set| ends.iter().filter(|&end| set.contains(end)).count());
+        let within = self
+            .transport
+            .grader
+            .partition
+            .map_or(0, |set| ends.iter().filter(|&end| set.contains(end)).count());
         // Loss is drawn only for links between replicas, so two replicas stand in for the real ends.
         let (from, other) = (Address::Replica(NodeId(0)), Address::Replica(NodeId(1)));
-        within != 1 && self.post.network.delivery(self.now, from, other).doom.is_none()
+        within != 1 && self.transport.network.delivery(self.now, from, other).doom.is_none()
     }
 
     /// Whether a replica has said hello. A replica that is sent something earlier counts as dead.
     fn knows(&mut self, to: NodeId) -> bool {
-        let known = self.post.grader.knows(to);
+        let known = self.transport.grader.knows(to);
         if !known {
-            self.post.grader.pass_on(Address::Replica(to), to, self.now);
+            self.transport.grader.pass_on(Address::Replica(to), to, self.now);
         }
         known
     }
@@ -226,7 +229,7 @@ impl Exam {
 
     /// The replicas that clients ask. Excludes those counted as dead, even if their programs still run.
     fn living(&self) -> NodeSet {
-        self.running.without(self.post.grader.lost)
+        self.running.without(self.transport.grader.lost)
     }
 
     fn replica(&self, address: &str) -> Option<NodeId> {
@@ -300,12 +303,12 @@ impl Exam {
 
     /// The addresses on one side of the test's partition; none if there is no partition.
     pub fn partition(&self) -> impl Iterator<Item = String> {
-        self.post.grader.partition.unwrap_or_default().iter().map(|id| self.address(id))
+        self.transport.grader.partition.unwrap_or_default().iter().map(|id| self.address(id))
     }
 
     /// One turn of the grader's loop: runs what is due and sends the clients' requests.
     fn turn(&mut self, mut output: ExamOutput) -> ExamOutput {
-        self.post.grader.turned = self.now;
+        self.transport.grader.turned = self.now;
         while !self.is_over() && self.next() <= self.now {
             if self.script.next_at() > self.generator.deadline() {
                 self.ask_next();
@@ -319,7 +322,7 @@ impl Exam {
     /// Applies an event of the test file.
     fn inject(&mut self, event: Cs3700Event, output: &mut ExamOutput) {
         let (living, all) = (self.living(), NodeSet::first(self.participants.replicas));
-        let Some(fault) = self.post.grader.fault_of(event, living, all) else { return };
+        let Some(fault) = self.transport.grader.fault_of(event, living, all) else { return };
         if let FaultTarget::Down(id) = fault.strikes
             && living.contains(id)
         {
@@ -343,18 +346,18 @@ impl Exam {
 
     /// Adds the clients' requests and the current status to the output.
     fn complete(&mut self, mut output: ExamOutput) -> ExamOutput {
-        let fresh: Vec<Slot> = self.post.fresh().map(|(slot, _)| slot).collect();
-        self.post.clear_fresh();
+        let fresh: Vec<Slot> = self.transport.fresh().map(|(slot, _)| slot).collect();
+        self.transport.clear_fresh();
         output.letters.extend(fresh.into_iter().filter_map(|slot| self.datagram(slot)));
-        self.meter.read(self.now, self.post.counters);
-        let turns = self.post.grader.happens(self.next()).min(self.time());
+        self.meter.read(self.now, self.transport.counters);
+        let turns = self.transport.grader.happens(self.next()).min(self.time());
         output.deadline = (!self.is_over()).then_some(turns.0 as f64 / 1_000.0);
         output
     }
 
     /// A client's request in wire form. `None` if its replica is dead.
     fn datagram(&mut self, slot: Slot) -> Option<OutgoingDatagram> {
-        let envelope = self.post.take(slot)?;
+        let envelope = self.transport.take(slot)?;
         let (Address::Client(client), Address::Replica(to)) = (envelope.from, envelope.to) else {
             return None;
         };
@@ -368,7 +371,7 @@ impl Exam {
 
     /// Whether the test is over: time is up, the message limit is reached, or all replicas are dead.
     fn is_over(&self) -> bool {
-        let has_had_all = self.scenario.workload.is_over(self.post.counters.messages);
+        let has_had_all = self.scenario.workload.is_over(self.transport.counters.messages);
         self.now >= self.time() || has_had_all || self.living().is_empty()
     }
 
@@ -384,11 +387,11 @@ impl Exam {
     /// The result of the test.
     #[must_use]
     pub fn report(&self) -> Report {
-        let mut counters = self.post.grader.books.as_deref().cloned().unwrap_or_default();
+        let mut counters = self.transport.grader.books.as_deref().cloned().unwrap_or_default();
         if self.is_over() {
             counters.generate_rest(self.generator.remaining_requests(&self.clients));
         }
-        let seen = (&counters, self.post.counters.messages, &self.clients);
+        let seen = (&counters, self.transport.counters.messages, &self.clients);
         report(&self.scenario, &self.bounds, seen, &self.meter, None)
     }
 
@@ -399,13 +402,13 @@ impl Exam {
 
     fn with_clients(&mut self, work: impl FnOnce(&mut Clients, &mut ClientContext<'_>)) {
         let helpful = self.living();
-        let (post, records) = (&mut self.post, &mut self.records);
-        work(&mut self.clients, &mut ClientContext { now: self.now, helpful, post, records });
+        let (transport, records) = (&mut self.transport, &mut self.records);
+        work(&mut self.clients, &mut ClientContext { now: self.now, helpful, transport, records });
         self.records.clear();
     }
 
     fn counters(&mut self) -> &mut GraderCounters {
-        self.post.grader.books.get_or_insert_default()
+        self.transport.grader.books.get_or_insert_default()
     }
 
     fn address(&self, id: NodeId) -> String {

@@ -69,9 +69,9 @@ pub fn grade(test: &TestFile, seed: Option<u64>, profile: &Profile) -> Report {
     while run.step() {}
     let (cluster, TestWatcher { checker, meter }) = (run.cluster(), &run.watcher);
     let violation = checker.violation().cloned();
-    let mut counters = cluster.post().grader.books.as_deref().cloned().unwrap_or_default();
+    let mut counters = cluster.transport().grader.books.as_deref().cloned().unwrap_or_default();
     counters.generate_rest(cluster.generator().remaining_requests(cluster.clients()));
-    let seen = (&counters, cluster.post().counters.messages, cluster.clients());
+    let seen = (&counters, cluster.transport().counters.messages, cluster.clients());
     report(&scenario, &test.bounds, seen, meter, violation)
 }
 
@@ -84,7 +84,7 @@ struct TestWatcher {
 impl Watcher for TestWatcher {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
-        self.meter.read(cluster.now(), cluster.post().counters);
+        self.meter.read(cluster.now(), cluster.transport().counters);
     }
 }
 

@@ -8,8 +8,8 @@ use crate::kv::Op;
 use crate::raft::{Message, Micros, NodeId, NodeSet, Term};
 use crate::sim::clients::{ClientContext, Clients};
 use crate::sim::{
-    Address, Asking, Body, ClientId, Network, NetworkSettings, Outcome, Post, Record, Reply, RequestId,
-    Scenario, Target,
+    Address, Asking, Body, ClientId, Network, NetworkSettings, Outcome, Record, Reply, RequestId, Scenario,
+    Target, Transport,
 };
 
 const CLIENT: ClientId = ClientId(0);
@@ -20,7 +20,7 @@ const S3: NodeId = NodeId(2);
 /// A CS 3700 client, five replicas, and the grader between them.
 struct Wire {
     clients: Clients,
-    post: Post,
+    transport: Transport,
     records: Vec<Record>,
     living: NodeSet,
 }
@@ -29,37 +29,37 @@ impl Wire {
     fn new(loss: f64) -> Self {
         let hop = Micros(100);
         let settings = NetworkSettings { loss, ..NetworkSettings::with_latency(hop, hop) };
-        let mut post = Post::new(Network::new(settings, 1), 1);
-        post.grader.books = Some(Box::default());
+        let mut transport = Transport::new(Network::new(settings, 1), 1);
+        transport.grader.books = Some(Box::default());
         let living = NodeSet::first(5);
-        living.iter().for_each(|id| post.grader.greet(id));
+        living.iter().for_each(|id| transport.grader.greet(id));
         let mut clients = Clients::new(2, 1, crate::scenario::Revision::FIRST.behavior());
         let Asking { retry, sessions, .. } = Scenario::default().asking;
         clients.tune(Some(retry), Some(sessions));
-        Self { clients, post, records: Vec::new(), living }
+        Self { clients, transport, records: Vec::new(), living }
     }
 
     /// A replica sends a message to another and names a leader. Returns how the message ends, if it does so on the way.
     fn says(&mut self, from: NodeId, to: NodeId, leader: Option<NodeId>) -> Option<Outcome> {
         let body = Body::Raft(Message::TimeoutNow { term: Term(1) });
-        self.post.send(Micros::ZERO, from.into(), to.into(), leader, body);
-        let drop_reason = self.post.fresh().last().and_then(|(_, envelope)| envelope.doom);
-        self.post.clear_fresh();
+        self.transport.send(Micros::ZERO, from.into(), to.into(), leader, body);
+        let drop_reason = self.transport.fresh().last().and_then(|(_, envelope)| envelope.doom);
+        self.transport.clear_fresh();
         drop_reason
     }
 
     fn work(&mut self, work: impl FnOnce(&mut Clients, &mut ClientContext<'_>)) -> Vec<(RequestId, NodeId)> {
-        let (post, records) = (&mut self.post, &mut self.records);
+        let (transport, records) = (&mut self.transport, &mut self.records);
         work(
             &mut self.clients,
-            &mut ClientContext { now: Micros::ZERO, helpful: self.living, post, records },
+            &mut ClientContext { now: Micros::ZERO, helpful: self.living, transport, records },
         );
-        let asked = self.post.fresh().filter_map(|(_, envelope)| match (&envelope.body, envelope.to) {
+        let asked = self.transport.fresh().filter_map(|(_, envelope)| match (&envelope.body, envelope.to) {
             (&Body::Request { id, .. }, Address::Replica(to)) => Some((id, to)),
             _ => None,
         });
         let asked = asked.collect();
-        self.post.clear_fresh();
+        self.transport.clear_fresh();
         asked
     }
 
@@ -76,7 +76,7 @@ impl Wire {
     }
 
     fn counters(&mut self) -> &mut GraderCounters {
-        self.post.grader.books.as_mut().expect("it counts")
+        self.transport.grader.books.as_mut().expect("it counts")
     }
 
     fn counts(&mut self) -> Counts {
@@ -84,7 +84,7 @@ impl Wire {
     }
 
     fn total_msgs(&self) -> u64 {
-        self.post.counters.messages
+        self.transport.counters.messages
     }
 }
 
@@ -101,7 +101,7 @@ fn get() -> Op {
 #[test]
 fn messages_between_replicas_count_even_if_they_do_not_arrive() {
     let mut wire = Wire::new(0.0);
-    wire.post.network.set_cut((S1, S2), true);
+    wire.transport.network.set_cut((S1, S2), true);
     assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(Outcome::Cut), 1));
     let mut wire = Wire::new(1.0);
     assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(Outcome::Lost), 1));
@@ -113,7 +113,7 @@ fn messages_between_replicas_count_even_if_they_do_not_arrive() {
 #[test]
 fn each_message_to_all_replicas_is_lost_or_delivered_separately() {
     let mut wire = Wire::new(0.5);
-    wire.post.network.set_cut((S1, S2), true);
+    wire.transport.network.set_cut((S1, S2), true);
     let mut deliveries = Vec::new();
     for _ in 0..50 {
         deliveries.push((1..5).map(|to| wire.says(S1, NodeId(to), None)).collect::<Vec<_>>());
@@ -133,7 +133,7 @@ fn each_message_to_all_replicas_is_lost_or_delivered_separately() {
 fn loss_is_only_drawn_if_the_link_is_not_cut() {
     let lost = |cut_off: usize| -> Vec<_> {
         let mut wire = Wire::new(0.5);
-        wire.post.network.set_cut((S1, S2), true);
+        wire.transport.network.set_cut((S1, S2), true);
         for _ in 0..cut_off {
             wire.says(S1, S2, None);
         }
@@ -146,20 +146,20 @@ fn loss_is_only_drawn_if_the_link_is_not_cut() {
 fn messages_of_clients_are_never_counted_cut_or_lost() {
     let mut wire = Wire::new(1.0);
     for other in wire.living.iter() {
-        wire.post.network.set_cut((S1, other), true);
-        wire.post.network.set_cut((other, S1), true);
+        wire.transport.network.set_cut((S1, other), true);
+        wire.transport.network.set_cut((other, S1), true);
     }
     wire.living = NodeSet::only(S1);
     let (id, to) = wire.asks(put("v"));
     assert_eq!(to, S1);
-    wire.post.send(
+    wire.transport.send(
         Micros::ZERO,
         S1.into(),
         CLIENT.into(),
         None,
         Body::Answer { id, reply: Reply::Ok(None), entry: None },
     );
-    let drop_reasons: Vec<_> = wire.post.in_flight().map(|envelope| envelope.doom).collect();
+    let drop_reasons: Vec<_> = wire.transport.in_flight().map(|envelope| envelope.doom).collect();
     assert_eq!((drop_reasons, wire.total_msgs()), (vec![None; 2], 0));
 }
 
@@ -167,18 +167,18 @@ fn messages_of_clients_are_never_counted_cut_or_lost() {
 fn hello_is_not_counted_and_names_no_leader() {
     let mut wire = Wire::new(0.0);
     wire.says(S1, S2, Some(S1));
-    wire.post.grader.greet(S3);
-    assert_eq!((wire.total_msgs(), wire.post.grader.believed_leader), (1, Some(S1)));
+    wire.transport.grader.greet(S3);
+    assert_eq!((wire.total_msgs(), wire.transport.grader.believed_leader), (1, Some(S1)));
 }
 
 #[test]
 fn the_grader_believes_the_leader_named_in_an_answer_to_a_client() {
     let mut wire = Wire::new(0.0);
     let answer = |id| Body::Answer { id: RequestId(id), reply: Reply::Redirect, entry: None };
-    wire.post.send(Micros::ZERO, S1.into(), CLIENT.into(), Some(S3), answer(1));
-    assert_eq!(wire.post.grader.believed_leader, Some(S3));
-    wire.post.send(Micros::ZERO, S1.into(), CLIENT.into(), None, answer(2));
-    assert_eq!(wire.post.grader.believed_leader, None, "FFFF");
+    wire.transport.send(Micros::ZERO, S1.into(), CLIENT.into(), Some(S3), answer(1));
+    assert_eq!(wire.transport.grader.believed_leader, Some(S3));
+    wire.transport.send(Micros::ZERO, S1.into(), CLIENT.into(), None, answer(2));
+    assert_eq!(wire.transport.grader.believed_leader, None, "FFFF");
 }
 
 #[test]
@@ -186,8 +186,8 @@ fn the_grader_ignores_the_leader_named_by_a_client() {
     let mut wire = Wire::new(0.0);
     let id = RequestId(1);
     let request = Body::Request { id, op: Rc::new(get()), mark: None, way: None };
-    wire.post.send(Micros::ZERO, CLIENT.into(), S1.into(), Some(S3), request);
-    assert_eq!(wire.post.grader.believed_leader, None);
+    wire.transport.send(Micros::ZERO, CLIENT.into(), S1.into(), Some(S3), request);
+    assert_eq!(wire.transport.grader.believed_leader, None);
 }
 
 // Clients

@@ -225,7 +225,7 @@ impl Leaders {
         }
 
         let id = newest.replica;
-        let network = &cluster.post().network;
+        let network = &cluster.transport().network;
         let is_linked = |other| !network.is_cut((id, other)) && !network.is_cut((other, id));
         let may_lose_all = network.settings().loss >= 1.0 || !cluster.layout().links.is_empty();
 

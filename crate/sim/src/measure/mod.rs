@@ -153,7 +153,7 @@ impl Meter {
             elections: self.leaders.elections,
             spurious_elections: self.leaders.spurious_elections,
             longest_membership_change: self.membership.longest(),
-            messages: cluster.post().counters.messages,
+            messages: cluster.transport().counters.messages,
         }
     }
 }

@@ -227,7 +227,7 @@ impl Whole {
     fn value(self, sight: &Sight<'_>) -> Value {
         let cluster = sight.cluster;
         let nodes = || cluster.replicas().iter().filter_map(Replica::node);
-        let figures = &cluster.post().counters;
+        let figures = &cluster.transport().counters;
         match self {
             Self::Leader => cluster.newest_leader().map(Node::id).into(),
             Self::Leaders => Value::count(nodes().filter(|node| node.role() == Role::Leader).count() as u64),
@@ -249,7 +249,7 @@ impl Whole {
 }
 
 fn cuts(cluster: &Cluster) -> u64 {
-    let from = |replica: &Replica| cluster.post().network.cuts_from(replica.id()).len() as u64;
+    let from = |replica: &Replica| cluster.transport().network.cuts_from(replica.id()).len() as u64;
     cluster.replicas().iter().map(from).sum()
 }
 
@@ -262,7 +262,7 @@ impl Pair {
                     .map(|index| index.0 as f64)
                     .into()
             }
-            Self::Cut => sight.cluster.post().network.is_cut((one, other)).into(),
+            Self::Cut => sight.cluster.transport().network.is_cut((one, other)).into(),
         }
     }
 }

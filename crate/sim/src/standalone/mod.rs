@@ -17,7 +17,8 @@ use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
 use crate::scenario::{GraderVersion, NetworkSettings, Revision};
 use crate::sim::{
-    Blueprint, Body, ClientId, Disk, Network, Post, Record, Replica, ReplicaContext, RequestId, Slot, Written,
+    Blueprint, Body, ClientId, Disk, Network, Record, Replica, ReplicaContext, RequestId, Slot, Transport,
+    Written,
 };
 
 pub use joining::Join;
@@ -43,7 +44,7 @@ pub struct StandaloneReplica {
     book: AddressBook,
     blueprint: Blueprint,
     replica: Replica,
-    post: Post,
+    transport: Transport,
     now: Micros,
     /// The number of the last write.
     last_write: u64,
@@ -149,11 +150,11 @@ impl StandaloneReplica {
 
         let last_write = durable.last_write;
         let disk = Disk::holding(durable.hard_state, durable.log);
-        let mut post = Post::new(Network::new(AT_ONCE, 0), 0);
-        post.grader.version = GraderVersion::V2;
+        let mut transport = Transport::new(Network::new(AT_ONCE, 0), 0);
+        transport.grader.version = GraderVersion::V2;
         Ok(Self {
             replica: Replica::with_invitation(book.me(), disk, invitation, &blueprint, now),
-            post,
+            transport,
             book,
             blueprint,
             now,
@@ -350,7 +351,7 @@ impl StandaloneReplica {
         let mut around = ReplicaContext {
             now: self.now,
             blueprint: &self.blueprint,
-            post: &mut self.post,
+            transport: &mut self.transport,
             records: &mut self.records,
             read: &mut DecodeCache::default(),
             writes: Some(&mut self.writes),
@@ -373,15 +374,15 @@ impl StandaloneReplica {
             self.has_stored_sessions_kept = true;
         }
 
-        let fresh: Vec<Slot> = self.post.fresh().map(|(slot, _)| slot).collect();
-        self.post.clear_fresh();
+        let fresh: Vec<Slot> = self.transport.fresh().map(|(slot, _)| slot).collect();
+        self.transport.clear_fresh();
         let messages = fresh.into_iter().filter_map(|slot| self.message(slot)).collect();
         self.forget_unheard();
         Output { writes, messages, deadline: self.deadline(), refused: taken.err() }
     }
 
     fn message(&mut self, slot: Slot) -> Option<Json> {
-        let envelope = self.post.take(slot)?;
+        let envelope = self.transport.take(slot)?;
         let leader = envelope.leader;
         match (envelope.body, envelope.to) {
             (Body::Raft(message), crate::sim::Address::Replica(to)) => {

@@ -127,7 +127,7 @@ impl Journal {
     /// Begins a journal with the current state of the cluster.
     #[must_use]
     pub fn begin(form: Form, cluster: &mut Cluster) -> Self {
-        cluster.post_mut().journaling = form == Form::Json;
+        cluster.transport_mut().journaling = form == Form::Json;
         let mut journal = Self::blank(form);
         match form {
             Form::Json => {
@@ -266,7 +266,7 @@ impl Journal {
 /// The effects of an event in order. Messages from clients come after the records.
 fn steps<'a>(cluster: &'a Cluster, records: &'a [Record]) -> Vec<JournalItem<'a>> {
     let mut steps = Vec::new();
-    let mut sent = cluster.post().fresh().map(|(_, envelope)| envelope).peekable();
+    let mut sent = cluster.transport().fresh().map(|(_, envelope)| envelope).peekable();
     let of_replica = |envelope: &Envelope| matches!(envelope.from, Address::Replica(_));
     for (index, record) in records.iter().enumerate() {
         while let Some(envelope) = sent.next_if(|next| of_replica(next) && next.told as usize <= index) {
@@ -482,7 +482,7 @@ mod tests {
 
     impl Watcher for InPlace {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
-            let fresh = cluster.post().fresh().map(|(_, envelope)| envelope);
+            let fresh = cluster.transport().fresh().map(|(_, envelope)| envelope);
             let sent = fresh.filter(|envelope| matches!(envelope.from, Address::Replica(_)));
             let positions: Vec<u32> = sent.map(|envelope| envelope.told).collect();
             assert!(positions.is_sorted(), "{positions:?}");

@@ -95,7 +95,7 @@ fn may_still_win(case: Case<'_>, candidate: &Node) -> bool {
     }
 
     // A vote that is on its way counts, whatever has become of its voter.
-    for envelope in case.cluster.post().in_flight().filter(|envelope| envelope.to == id.into()) {
+    for envelope in case.cluster.transport().in_flight().filter(|envelope| envelope.to == id.into()) {
         if let Body::Raft(Message::Vote { term: of, granted: true, .. }) = envelope.body
             && let Address::Replica(voter) = envelope.from
             && of == term

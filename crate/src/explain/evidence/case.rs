@@ -160,7 +160,7 @@ impl<'a> Case<'a> {
     }
 
     pub(crate) fn is_cut(self, from: NodeId, to: NodeId) -> bool {
-        self.cluster.post().network.is_cut((from, to))
+        self.cluster.transport().network.is_cut((from, to))
     }
 
     /// The reason that a link is cut.
@@ -264,7 +264,8 @@ impl<'a> Case<'a> {
         to: NodeId,
         wanted: impl Fn(&Body) -> bool,
     ) -> Option<&'a Envelope> {
-        let unread = self.cluster.post().in_flight().filter(|envelope| self.cluster.is_unread(envelope.id));
+        let unread =
+            self.cluster.transport().in_flight().filter(|envelope| self.cluster.is_unread(envelope.id));
         first_between(unread, (from.into(), to.into()), |envelope| wanted(&envelope.body))
     }
 

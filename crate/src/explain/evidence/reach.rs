@@ -55,7 +55,7 @@ impl Case<'_> {
 
     /// A link that loses every message is as good as cut.
     fn is_open(self, from: NodeId, to: NodeId) -> bool {
-        from == to || !self.is_cut(from, to) && self.cluster.post().network.loss_on((from, to)) < 1.0
+        from == to || !self.is_cut(from, to) && self.cluster.transport().network.loss_on((from, to)) < 1.0
     }
 
     /// The replicas with open links in both directions.
@@ -261,7 +261,7 @@ impl<'a> Links<'a> {
 
         let (mut cuts, mut least_loss) = (0, 1.0_f64);
         for (from, to) in self.running.links() {
-            let loss = cluster.post().network.loss_on((from, to));
+            let loss = cluster.transport().network.loss_on((from, to));
             (least_loss, faults.loss) = (least_loss.min(loss), faults.loss.max(loss));
             if case.is_cut(from, to) {
                 cuts += 1;
@@ -280,7 +280,7 @@ impl<'a> Links<'a> {
     /// The groups of running replicas. Empty unless all links within each group are open, and all others are cut.
     #[inline(never)]
     pub(crate) fn groups(&self) -> Vec<NodeSet> {
-        let side_of = |id| self.running.without(self.case.cluster.post().network.cuts_from(id));
+        let side_of = |id| self.running.without(self.case.cluster.transport().network.cuts_from(id));
 
         let mut groups = Vec::new();
         for id in self.running.iter() {
@@ -301,7 +301,7 @@ impl<'a> Links<'a> {
 
         if let [first, second] = groups[..] {
             // Replicas that are down count too. Otherwise this could name the other side than the action did.
-            let network = &self.case.cluster.post().network;
+            let network = &self.case.cluster.transport().network;
             let size = |group: NodeSet| {
                 (Reverse(group.iter().next().map_or(0, |id| network.cuts_from(id).len())), group.len())
             };

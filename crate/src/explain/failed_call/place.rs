@@ -153,7 +153,7 @@ impl Scene<'_> {
         let (case, cluster) = (self.case, self.case.cluster);
         let is_of = |attempt: &Attempt, envelope: &Envelope| matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == attempt.id);
         let messages: Vec<&Envelope> = cluster
-            .post()
+            .transport()
             .in_flight()
             .filter(|envelope| attempts.iter().any(|one| is_of(one, envelope)))
             .collect();
@@ -200,7 +200,7 @@ impl Scene<'_> {
             .diagnosis
             .leader
             .map(Node::id)
-            .filter(|&leader| cluster.post().network.separates(client.into(), leader.into()));
+            .filter(|&leader| cluster.transport().network.separates(client.into(), leader.into()));
         let Some(leader) = out_of_reach else { return Some(stay) };
         let cut_off = Remark::new(format!("{client} was cut off from {leader}, the leader."), [Part::Heal]);
 
@@ -218,7 +218,7 @@ impl Scene<'_> {
             return None;
         }
 
-        let is_cut = cluster.post().network.blocks(message.from, message.to);
+        let is_cut = cluster.transport().network.blocks(message.from, message.to);
         let is_down = matches!(message.to, Address::Replica(to) if !self.case.is_up(to));
         message.doom.or(is_cut.then_some(Outcome::Cut)).or(is_down.then_some(Outcome::Down))
     }
@@ -541,7 +541,7 @@ impl Scene<'_> {
     fn longest_delay(&self, leader: NodeId, followers: NodeSet) -> Option<Micros> {
         let cluster = self.case.cluster;
         let delays =
-            cluster.post().in_flight().filter_map(|&Envelope { from, to, sent, arrives, .. }| {
+            cluster.transport().in_flight().filter_map(|&Envelope { from, to, sent, arrives, .. }| {
                 let (_, usual) = cluster.latency_between(from, to, Micros::NEVER);
                 let took = Micros(arrives.0.saturating_sub(sent.0));
                 (took > usual && is_between([from, to], leader, followers)).then_some(took)

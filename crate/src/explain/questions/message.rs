@@ -6,11 +6,11 @@ use crate::raft::NodeId;
 use crate::sim::{Address, Envelope, MessageId, Outcome, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
-    let post = case.cluster.post();
-    if message > post.last_id() {
+    let transport = case.cluster.transport();
+    if message > transport.last_id() {
         return Answer::of(format!("Message {} has not been sent yet.", message.0));
     }
-    if let Some(envelope) = post.slot_of(message).and_then(|slot| post.envelope(slot)) {
+    if let Some(envelope) = transport.slot_of(message).and_then(|slot| transport.envelope(slot)) {
         return if case.cluster.is_unread(message) {
             unread(case, envelope)
         } else {
@@ -53,7 +53,7 @@ fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
     let name = body.kind().name();
     let answer =
         Answer::of(format!("{from}'s {name} to {to} is in flight, and would arrive at {arrives} ms."));
-    let is_separated = case.cluster.post().network.separates(from, to);
+    let is_separated = case.cluster.transport().network.separates(from, to);
     let answer =
         answer.because(is_separated.then(|| Reason::of(format!("{from}'s region is cut off from {to}'s."))));
 

@@ -74,7 +74,7 @@ fn can_never_commit(case: Case<'_>, exchange: &Exchange) -> bool {
 
     let mut replicas = case.cluster.replicas().iter();
     let is_stored = replicas.any(|one| may_be_in_log(one.log()) || may_be_in_log(one.disk().durable().1));
-    let is_under_way = case.cluster.post().in_flight().any(|envelope| match &envelope.body {
+    let is_under_way = case.cluster.transport().in_flight().any(|envelope| match &envelope.body {
         Body::Raft(Message::AppendEntries { entries, .. }) => entries.as_slice().iter().any(is_its_entry),
         _ => false,
     });

@@ -103,7 +103,7 @@ fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
 /// Whether a matching vote request has been on its way to this replica at any time from `start` on.
 fn was_sent(case: Case<'_>, to: NodeId, start: Micros, wanted: impl Fn(&MessageSummary) -> bool) -> bool {
     let past = case.cluster.past_messages().between(start, Micros::NEVER).copied();
-    let in_flight = case.cluster.post().in_flight().map(MessageSummary::of);
+    let in_flight = case.cluster.transport().in_flight().map(MessageSummary::of);
     past.chain(in_flight).any(|message| message.to == to.into() && wanted(&message))
 }
 

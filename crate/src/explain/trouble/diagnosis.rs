@@ -305,7 +305,7 @@ impl<'a> Diagnosis<'a> {
         let Faults { loss, is_loss_even, slow_disks, .. } = self.cause.faults;
 
         let has_heavy_loss = |id: NodeId| {
-            let percent = |other| (100.0 * cluster.post().network.loss_on((id, other))).round() as u64;
+            let percent = |other| (100.0 * cluster.transport().network.loss_on((id, other))).round() as u64;
             let timing = Timing { cluster, replicas: self.links.reached_from(id) };
             timing.for_majority(id, &percent).is_some_and(|loss| loss >= HEAVY_LOSS)
         };
@@ -390,10 +390,10 @@ impl<'a> Diagnosis<'a> {
     /// The replicas to which entries are on their way.
     fn awaiting_entries(&self) -> NodeSet {
         let mut receivers = NodeSet::default();
-        for envelope in self.case.cluster.post().in_flight() {
+        for envelope in self.case.cluster.transport().in_flight() {
             if let (Kind::Append | Kind::InstallSnapshot, Address::Replica(to)) =
                 (envelope.body.kind(), envelope.to)
-                && !self.case.cluster.post().network.blocks(envelope.from, envelope.to)
+                && !self.case.cluster.transport().network.blocks(envelope.from, envelope.to)
             {
                 receivers.insert(to);
             }

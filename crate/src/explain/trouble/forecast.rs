@@ -256,7 +256,7 @@ impl<'a> Forecast<'a> {
 impl Member {
     fn new(case: Case<'_>, replica: &Replica) -> Self {
         let (cluster, id) = (case.cluster, replica.id());
-        let network = &cluster.post().network;
+        let network = &cluster.transport().network;
         let stored = || cluster.blueprint().roster.configuration_with(id, replica.log());
         let log_end = |one: &Replica| (one.log().last_term(), one.log().last_index());
         let configured_at = replica.node().map(Node::configured_at);

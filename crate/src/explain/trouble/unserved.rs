@@ -34,7 +34,7 @@ impl<'a> Diagnosis<'a> {
         };
         let is_overdue = exchange.asked.after(self.timeout().0) < cluster.now();
 
-        let reply = cluster.post().in_flight().find_map(|envelope| match &envelope.body {
+        let reply = cluster.transport().in_flight().find_map(|envelope| match &envelope.body {
             Body::Answer { id: answered, reply, .. } if *answered == id => Some(reply),
             _ => None,
         });
@@ -52,7 +52,7 @@ impl<'a> Diagnosis<'a> {
         }
         let leader = self.leader.map(Node::id);
         let is_cut_off =
-            |leader: &NodeId| cluster.post().network.separates(exchange.client.into(), (*leader).into());
+            |leader: &NodeId| cluster.transport().network.separates(exchange.client.into(), (*leader).into());
         if let Some(leader) = leader.filter(is_cut_off) {
             return Some((WaitKind::CutOff, leader));
         }

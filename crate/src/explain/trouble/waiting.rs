@@ -52,7 +52,7 @@ impl Waiting {
 
     fn add(&mut self, cluster: &Cluster, exchange: &Exchange) {
         let (client, clients) = (exchange.client, cluster.clients());
-        let is_separated = |id: &NodeId| cluster.post().network.separates(client.into(), (*id).into());
+        let is_separated = |id: &NodeId| cluster.transport().network.separates(client.into(), (*id).into());
         let everyone = cluster.blueprint().roster.replicas;
         self.cut_off = self.cut_off.with(everyone.iter().filter(is_separated).collect());
 

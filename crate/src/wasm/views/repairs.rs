@@ -177,7 +177,7 @@ impl Repairs {
 fn is_next_entry_in_flight(follower: &Node, cluster: &Cluster) -> bool {
     let log = follower.log();
 
-    cluster.post().in_flight().any(|envelope| match &envelope.body {
+    cluster.transport().in_flight().any(|envelope| match &envelope.body {
         Body::Raft(Message::AppendEntries { term, previous_index, previous_term, entries, .. }) => {
             envelope.to == Address::Replica(follower.id())
                 && *term == follower.term()
@@ -198,7 +198,7 @@ fn check_ahead(leader: &Node, follower: &Node, is_probing: bool, cluster: &Clust
 
     // On a slow network, the leader starts to probe while its earlier messages are still in flight.
     let has_gap = is_probing && !is_next_entry_in_flight(follower, cluster);
-    for envelope in cluster.post().in_flight() {
+    for envelope in cluster.transport().in_flight() {
         if let Body::Raft(Message::AppendEntries { term, previous_index, previous_term, entries, .. }) =
             &envelope.body
             && envelope.to == Address::Replica(follower.id())

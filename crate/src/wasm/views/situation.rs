@@ -207,7 +207,7 @@ impl SituationView {
 
         let roles = cluster.replicas().iter().filter_map(|replica| replica.node().map(Node::role));
         if roles.filter(|&role| role == Role::Candidate).count() > 1 {
-            let are_votes_in = !cluster.post().in_flight().any(|envelope| {
+            let are_votes_in = !cluster.transport().in_flight().any(|envelope| {
                 matches!(envelope.body, Body::Raft(Message::RequestVote { .. } | Message::Vote { .. }))
             });
             // The stage shows the votes travel before it tells their result.
@@ -254,7 +254,7 @@ impl WaitView {
 
             // While an attempt is on its way, its timer only says what happens if that attempt fails too.
             let is_in_flight = |request| {
-                cluster.post().in_flight().any(|envelope| {
+                cluster.transport().in_flight().any(|envelope| {
                     let is_own = matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == request);
                     is_own && envelope.doom.is_none()
                 })
@@ -284,7 +284,7 @@ impl EntryKind {
 }
 
 fn commit_answered(leader: &Node, cluster: &Cluster) -> Option<f64> {
-    let answer = cluster.post().in_flight().find(|envelope| {
+    let answer = cluster.transport().in_flight().find(|envelope| {
         envelope.from == leader.id().into()
             && matches!(envelope.body, Body::Answer { entry, .. } if entry == Some(leader.commit_index()))
     })?;
@@ -298,7 +298,7 @@ fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
             return Some(exchange.entry).filter(|&entry| entry > LogIndex::ZERO);
         }
         let (request, _) = exchange.last_request()?;
-        cluster.post().in_flight().take(MAX_MESSAGES).find_map(|envelope| match envelope.body {
+        cluster.transport().in_flight().take(MAX_MESSAGES).find_map(|envelope| match envelope.body {
             Body::Answer { id, entry, .. } if id == request => entry,
             _ => None,
         })
@@ -353,7 +353,7 @@ impl RequestView {
         view.to = Some(to.0.into());
         view.message = number(exchange.last_message().0);
         view.is_held = cluster.replica(to)?.waits_for(request).is_some();
-        for envelope in cluster.post().in_flight() {
+        for envelope in cluster.transport().in_flight() {
             if let Body::Answer { id, reply, .. } = &envelope.body
                 && *id == request
             {
@@ -365,7 +365,7 @@ impl RequestView {
         }
 
         let is_separated =
-            |leader: &Node| cluster.post().network.separates(exchange.client.into(), leader.id().into());
+            |leader: &Node| cluster.transport().network.separates(exchange.client.into(), leader.id().into());
         view.is_cut_off = cluster.newest_leader().is_some_and(is_separated);
         let due = exchange.asked.after(cluster.blueprint().settings.election_timeout_least);
         view.is_overdue = due < cluster.now() && !exchange.is_delayed();

@@ -167,7 +167,7 @@ fn lost_write(replica: &Replica, key: &Text, moment: &Moment) -> Option<MissedVi
 #[inline(never)]
 fn stale_answer(replica: &Replica, moment: &Moment) -> Option<MissedView> {
     let cluster = &moment.cluster;
-    let in_flight = cluster.post().in_flight().filter(|envelope| envelope.from == replica.address());
+    let in_flight = cluster.transport().in_flight().filter(|envelope| envelope.from == replica.address());
     let sent = in_flight.filter_map(|envelope| answered_by(envelope, cluster));
     let received = (0..cluster.clients().count() as u8).filter_map(|client| {
         let get = cluster.clients().history().get(cluster.clients().inbox(ClientId(client))?.last()?)?;

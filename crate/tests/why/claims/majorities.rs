@@ -53,7 +53,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     (": $ is down, ", |said, found| Some(said.now(found.ids[0]).role.is_none())),
     (": $ is frozen, ", |said, found| Some(said.now(found.ids[0]).is_paused)),
     ("the network loses #% of the messages", |said, found| {
-        let per_mille = (1_000.0 * said.cluster.post().network.settings().loss).round() as u64;
+        let per_mille = (1_000.0 * said.cluster.transport().network.settings().loss).round() as u64;
         Some([found.numbers[0], 10 * found.numbers[0]].contains(&per_mille))
     }),
     ("$ has a backlog", |said, found| {

@@ -102,7 +102,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$ has answered C*: the answer would arrive at # ms", |said, found| {
         Some(
             said.cluster
-                .post()
+                .transport()
                 .in_flight()
                 .any(|sent| sent.from == found.ids[0].into() && sent.arrives.0 == found.numbers[0]),
         )
@@ -123,7 +123,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("Only new requests will succeed, because C#'s request was lost", |said, _| {
         let clients = said.cluster.clients();
         let is_on_its_way = |request| {
-            said.cluster.post().in_flight().any(
+            said.cluster.transport().in_flight().any(
                 |sent| matches!(sent.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == request),
             )
         };

@@ -27,12 +27,12 @@ fn measure(kind: &str, events: u64, watcher: impl Watcher) {
     let run = if kind == "clients" || kind == "outage" {
         let scenario = if kind == "outage" { with_outage() } else { with_clients() };
         let mut run = Run::new(&scenario, watcher);
-        run.run_until_that(Micros::NEVER, |cluster| cluster.post().counters.processed >= events);
+        run.run_until_that(Micros::NEVER, |cluster| cluster.transport().counters.processed >= events);
         run
     } else {
         under_load(kind == "compacting", events, watcher)
     };
-    let (seconds, processed) = (start.elapsed().as_secs_f64(), run.cluster().post().counters.processed);
+    let (seconds, processed) = (start.elapsed().as_secs_f64(), run.cluster().transport().counters.processed);
     println!("{seconds} {processed} {}", MEMORY.current_usage());
 }
 
@@ -44,7 +44,7 @@ fn under_load<W: Watcher>(compacting: bool, events: u64, watcher: W) -> Run<W> {
     assert!(run.run_until_that(ELECTION, |cluster| leader(cluster).is_some()), "a leader is elected");
     // More puts than the run will reach.
     let mut proposer = Proposer::new(Load::OneAtATime, events, run.cluster());
-    while run.cluster().post().counters.processed < events {
+    while run.cluster().transport().counters.processed < events {
         if proposer.wants(run.cluster()) {
             proposer.refill(run.cluster_mut());
             run.after_direct_input();

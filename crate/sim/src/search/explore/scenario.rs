@@ -50,7 +50,7 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
     };
     let mut puts = 0;
     for ((step, &at), arrivals) in steps.iter().zip(&times).zip(arrivals(&steps, &times)) {
-        let (me, known) = (model.replicas[step.before].node.id(), run.cluster().post().last_id());
+        let (me, known) = (model.replicas[step.before].node.id(), run.cluster().transport().last_id());
         let request = |op| Action::Request { client: ClientId(0), to: Target::Replica(me), op, way: None };
         let asked = Micros(at.0 - LATENCY.0);
         match step.input {
@@ -83,7 +83,7 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
             let mut copies = vec![id];
             for _ in 1..arrivals.len() {
                 act(&mut run, later, Action::Message(id, Handling::Duplicate));
-                copies.push(run.cluster().post().last_id());
+                copies.push(run.cluster().transport().last_id());
             }
             if arrivals.is_empty() {
                 act(&mut run, later, Action::Message(id, Handling::Drop));
@@ -130,7 +130,7 @@ fn arrivals(steps: &[&Step], times: &[Micros]) -> Vec<Vec<Vec<Micros>>> {
 /// The new messages between replicas (true), and the new redirects, which a client would follow to a step that the
 /// schedule does not have.
 fn sent_after(run: &Run<Checker>, known: MessageId) -> Vec<(MessageId, bool)> {
-    let new = run.cluster().post().in_flight().filter(|envelope| envelope.id > known);
+    let new = run.cluster().transport().in_flight().filter(|envelope| envelope.id > known);
     let mut sent: Vec<_> = new
         .filter(|envelope| {
             matches!(envelope.body, Body::Raft(_) | Body::Answer { reply: Reply::Redirect, .. })

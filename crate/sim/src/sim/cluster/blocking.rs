@@ -5,7 +5,7 @@
 use crate::raft::{Micros, NodeId};
 use crate::scenario::{Address, MessageId, Order};
 use crate::sim::network::envelope::{Envelope, Outcome};
-use crate::sim::network::post::Slot;
+use crate::sim::network::transport::Slot;
 use crate::sim::replica::backlog::Backlog;
 use crate::trace::record::RecordKind;
 
@@ -15,7 +15,7 @@ impl Cluster {
     /// The message's receiver and ID, if it would go into the receiver's backlog on arriving at `now`.
     #[cold]
     fn busy_receiver(&self, slot: Slot, now: Micros) -> Option<(NodeId, MessageId)> {
-        let envelope = self.post.envelope(slot)?;
+        let envelope = self.transport.envelope(slot)?;
         let Address::Replica(to) = envelope.to else { return None };
 
         // A new message must not overtake those that already wait.
@@ -30,7 +30,7 @@ impl Cluster {
     pub(super) fn queue_if_busy(&mut self, slot: Slot) -> bool {
         let Some((to, message)) = self.busy_receiver(slot, self.now) else { return false };
 
-        self.post.hash.mix(message.0 << 3 | Outcome::Delivered as u64);
+        self.transport.hash.mix(message.0 << 3 | Outcome::Delivered as u64);
         self.replicas[to.index()].backlog.unread.push_back((message, slot));
         true
     }
@@ -44,7 +44,7 @@ impl Cluster {
         }
 
         if let Some((_, slot)) = replica.backlog.unread.pop_front()
-            && self.post.envelope(slot).is_some()
+            && self.transport.envelope(slot).is_some()
         {
             self.read_message(slot);
             return true;
@@ -93,7 +93,7 @@ impl Cluster {
         let Backlog { unread, orders } = std::mem::take(&mut self.replicas[id.index()].backlog);
 
         for (_, slot) in unread {
-            if let Some(envelope) = self.post.take(slot) {
+            if let Some(envelope) = self.transport.take(slot) {
                 self.past_messages.record(&envelope, self.now);
             }
         }
@@ -136,7 +136,7 @@ impl Cluster {
     #[inline]
     pub fn message_to_deliver(&self, slot: Slot, now: Micros) -> Option<&Envelope> {
         let is_queued = self.may_block && self.busy_receiver(slot, now).is_some();
-        if is_queued { None } else { self.post.envelope(slot) }
+        if is_queued { None } else { self.transport.envelope(slot) }
     }
 
     /// The message that [`Cluster::wake`] would let a replica read from its backlog at `now`, if any.
@@ -153,7 +153,7 @@ impl Cluster {
         }
 
         let &(_, slot) = self.replicas[id.index()].backlog.unread.front()?;
-        self.post.envelope(slot)
+        self.transport.envelope(slot)
     }
 
     /// How many messages have arrived at a replica but are unread.
@@ -170,6 +170,6 @@ impl Cluster {
 
     /// All messages that have not arrived yet.
     pub fn under_way(&self) -> impl Iterator<Item = &Envelope> {
-        self.post.in_flight().filter(|envelope| !self.is_unread(envelope.id))
+        self.transport.in_flight().filter(|envelope| !self.is_unread(envelope.id))
     }
 }

@@ -11,7 +11,7 @@ use super::notice::NoticeKind;
 impl Cluster {
     #[inline(never)]
     pub(super) fn perform_on_cluster(&mut self, action: &ClusterAction) {
-        self.post.hash.mix_bytes(write_action(&Action::Cluster(action.clone())).as_bytes());
+        self.transport.hash.mix_bytes(write_action(&Action::Cluster(action.clone())).as_bytes());
 
         // A user may have replaced the layout that a scenario's action refers to.
         let is_gone = |name: &&str| self.layout().region_names().all(|known| known != *name);

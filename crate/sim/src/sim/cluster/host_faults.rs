@@ -21,7 +21,7 @@ impl Cluster {
     /// Carries out a fault of a replica's host.
     #[inline(never)]
     pub(in crate::sim) fn inject_fault(&mut self, id: NodeId, fault: HostFault) {
-        self.post.hash.mix_bytes(write_action(&Action::Host(id, fault)).as_bytes());
+        self.transport.hash.mix_bytes(write_action(&Action::Host(id, fault)).as_bytes());
         if id.index() >= self.replicas.len() {
             return;
         }
@@ -78,7 +78,7 @@ impl Cluster {
         // A server may read its connections in any order. We choose the worst one for a lease: the server answers its
         // clients before it hears of a new leader.
         let is_from_replica = |slot| {
-            self.post.envelope(slot).is_some_and(|envelope| matches!(envelope.from, Address::Replica(_)))
+            self.transport.envelope(slot).is_some_and(|envelope| matches!(envelope.from, Address::Replica(_)))
         };
         let unread = &mut self.replicas[id.index()].backlog.unread;
         unread.make_contiguous().sort_by_key(|&(_, slot)| is_from_replica(slot));

@@ -33,7 +33,7 @@ use crate::sim::cluster::notice::Notice;
 use crate::sim::cluster::setup::Changes;
 use crate::sim::network::envelope::{Body, Ended, Envelope, Outcome};
 use crate::sim::network::past_messages::PastMessages;
-use crate::sim::network::post::{Post, Slot};
+use crate::sim::network::transport::{Slot, Transport};
 use crate::trace::record::{Record, RecordKind};
 
 use super::clients::{ClientContext, Clients};
@@ -65,7 +65,7 @@ pub struct Cluster {
     pub(super) replicas: Vec<Replica>,
     pub(super) clients: Clients,
     pub(super) generator: Generator,
-    pub(super) post: Post,
+    pub(super) transport: Transport,
     /// Whether disks can block replicas or could earlier in this run, or a host has had a fault. Otherwise no replica
     /// has a backlog or a clock of its own, so the hot path need not look for them.
     pub(super) may_block: bool,
@@ -134,7 +134,7 @@ impl Cluster {
                 .collect(),
             clients: Clients::new(scenario.clients, seed, behavior),
             generator: Generator::new(scenario.workload.clone(), seed),
-            post: Post::new(Network::new(scenario.network.clone(), seed), seed),
+            transport: Transport::new(Network::new(scenario.network.clone(), seed), seed),
             may_block: blueprint.sync_blocks,
             deadlines: Deadlines::new(Vec::new()),
             operator: Operator::default(),
@@ -159,7 +159,7 @@ impl Cluster {
         }
 
         // Set up the CS 3700 grader, which sees every message.
-        let grader = &mut cluster.post.grader;
+        let grader = &mut cluster.transport.grader;
         for id in scenario.roster().replicas.iter() {
             grader.greet(id);
         }
@@ -167,7 +167,7 @@ impl Cluster {
         grader.books = is_cs3700_test.then(Box::default);
         grader.version = scenario.grader_version();
         let is_on_loopback = grader.version == GraderVersion::V2;
-        cluster.post.network.set_ordered(scenario.network.ordered || is_on_loopback);
+        cluster.transport.network.set_ordered(scenario.network.ordered || is_on_loopback);
 
         let asking = &scenario.asking;
         cluster.clients.tune(Some(asking.retry), Some(asking.sessions));
@@ -206,16 +206,16 @@ impl Cluster {
             return None;
         }
 
-        let envelope = self.post.envelope(slot)?;
+        let envelope = self.transport.envelope(slot)?;
         let outcome = self.outcome(envelope);
-        self.post.hash.mix(envelope.id.0 << 3 | outcome as u64);
+        self.transport.hash.mix(envelope.id.0 << 3 | outcome as u64);
         if outcome == Outcome::Delivered {
             self.read_message(slot);
             return None;
         }
 
         // The message was lost, its link is cut, or its receiver is down.
-        let envelope = self.post.take(slot)?;
+        let envelope = self.transport.take(slot)?;
         self.record_end(&envelope, outcome);
         Some(Box::new(Ended { envelope, how: outcome }))
     }
@@ -224,7 +224,7 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn read_message(&mut self, slot: Slot) {
         let first_record = self.records.len();
-        let opened = self.post.open(slot);
+        let opened = self.transport.open(slot);
         if let Some(envelope) = &*opened {
             self.pass_to_receiver(envelope);
 
@@ -243,7 +243,7 @@ impl Cluster {
                 self.note_ignored_rejection(first_record);
             }
         }
-        self.post.recycle(opened);
+        self.transport.recycle(opened);
     }
 
     /// Whether a message reaches its receiver. Cuts and crashes are checked on arrival, so they also stop messages that
@@ -254,7 +254,7 @@ impl Cluster {
             return drop_reason;
         }
 
-        if self.post.network.blocks(envelope.from, envelope.to) {
+        if self.transport.network.blocks(envelope.from, envelope.to) {
             return Outcome::Cut;
         }
 
@@ -298,7 +298,7 @@ impl Cluster {
     pub fn wake(&mut self, now: Micros) {
         self.begin(now);
         let Some(owner) = self.deadlines.first_due(now) else { return };
-        self.post.hash.mix(now.0 << 8 | owner as u64);
+        self.transport.hash.mix(now.0 << 8 | owner as u64);
 
         match owner.checked_sub(self.replicas.len()) {
             None => {
@@ -326,10 +326,10 @@ impl Cluster {
     /// Has a client send the workload's next request.
     #[inline]
     fn generate_request(&mut self) {
-        self.post.grader.turned = self.now;
+        self.transport.grader.turned = self.now;
 
         if let Some((client, request)) = self.generator.draw(self.now, &self.clients) {
-            if let Some(counters) = &mut self.post.grader.books {
+            if let Some(counters) = &mut self.transport.grader.books {
                 counters.generate(&request, self.now);
             }
             self.ask(client, Target::Leader, request.op, None);
@@ -377,8 +377,8 @@ impl Cluster {
         self.active_replica = None;
         self.active_sender = None;
 
-        self.post.counters.processed += 1;
-        if self.post.counters.processed.is_multiple_of(SHARE_LOGS_INTERVAL) {
+        self.transport.counters.processed += 1;
+        if self.transport.counters.processed.is_multiple_of(SHARE_LOGS_INTERVAL) {
             self.share_logs();
         }
     }
@@ -403,7 +403,7 @@ impl Cluster {
         let mut context = ReplicaContext {
             now: self.now,
             blueprint: &self.blueprint,
-            post: &mut self.post,
+            transport: &mut self.transport,
             records: &mut self.records,
             read: &mut self.decode_cache,
             writes: None,
@@ -411,7 +411,7 @@ impl Cluster {
         work(&mut self.replicas[id.index()], &mut context);
 
         // What the replica did may change when the grader sends its next request, or when the operator retries.
-        if self.post.grader.version == GraderVersion::V2 {
+        if self.transport.grader.version == GraderVersion::V2 {
             self.refresh_workload_deadline();
         }
         if self.operator.has_unfinished() {
@@ -450,7 +450,7 @@ impl Cluster {
         let context = ClientContext {
             now: self.now,
             helpful: helpful.map(Replica::id).collect(),
-            post: &mut self.post,
+            transport: &mut self.transport,
             records: &mut self.records,
         };
         (&mut self.clients, context)
@@ -479,7 +479,7 @@ impl Cluster {
     }
 
     pub(super) fn refresh_workload_deadline(&mut self) {
-        let due = self.post.grader.happens(self.generator.deadline());
+        let due = self.transport.grader.happens(self.generator.deadline());
         self.deadlines.set(self.replicas.len() + WORKLOAD, due);
     }
 
@@ -516,7 +516,7 @@ impl Cluster {
     /// Whether the run ends early: CS 3700 tests limit the number of messages.
     #[must_use]
     pub const fn is_over(&self) -> bool {
-        self.generator.workload().is_over(self.post.counters.messages)
+        self.generator.workload().is_over(self.transport.counters.messages)
     }
 
     /// The records since the last call of [`Cluster::clear_records`].
@@ -553,14 +553,14 @@ impl Cluster {
     }
 
     /// The messages in flight and the network, for drivers.
-    pub fn post_mut(&mut self) -> &mut Post {
-        &mut self.post
+    pub fn transport_mut(&mut self) -> &mut Transport {
+        &mut self.transport
     }
 
     /// The messages in flight, the network, the hash and the counters.
     #[must_use]
-    pub const fn post(&self) -> &Post {
-        &self.post
+    pub const fn transport(&self) -> &Transport {
+        &self.transport
     }
 
     /// A copy to look at, as it is at a later time before its next event.

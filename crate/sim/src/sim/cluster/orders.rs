@@ -20,7 +20,7 @@ impl Cluster {
         }
 
         // The run's hash does not cover the contents of entries, so a configuration has to be added here.
-        self.post.hash.mix_bytes(write_action(action).as_bytes());
+        self.transport.hash.mix_bytes(write_action(action).as_bytes());
 
         match *action {
             Action::Change(change) => self.order_leader(Order::Change(change)),

@@ -4,7 +4,7 @@ use crate::grader::FaultTarget;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Action, Cs3700Event, Handling, Link, MessageId};
 use crate::sim::network::envelope::Outcome;
-use crate::sim::network::post::Slot;
+use crate::sim::network::transport::Slot;
 use crate::sim::replica::Replica;
 use crate::trace::record::{Handled, Record, RecordKind};
 
@@ -24,7 +24,7 @@ impl Cluster {
     /// Carries out an action. If it concerns a message in flight, returns what the driver has to do.
     pub fn act(&mut self, action: &Action, now: Micros) -> Option<QueueCommand> {
         self.begin(now);
-        self.post.hash.mix(now.0);
+        self.transport.hash.mix(now.0);
 
         if self.injector.deadline() != Micros::NEVER {
             self.keep_effect_of(action);
@@ -81,8 +81,8 @@ impl Cluster {
     pub(super) fn set_cuts(&mut self, links: &[Link], cut: bool) {
         let mut changed = Vec::new();
         for &link in links {
-            if self.post.network.is_cut(link) != cut {
-                self.post.network.set_cut(link, cut);
+            if self.transport.network.is_cut(link) != cut {
+                self.transport.network.set_cut(link, cut);
                 changed.push(link);
             }
         }
@@ -125,7 +125,7 @@ impl Cluster {
     }
 
     fn heal_links_and_regions(&mut self) {
-        self.post.network.heal_all();
+        self.transport.network.heal_all();
         if self.layout().regions.iter().any(|region| region.is_isolated) {
             self.reconnect_regions();
         }
@@ -135,7 +135,7 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn isolate(&mut self, set: NodeSet) {
         let all = self.blueprint.roster.replicas;
-        self.post.network.cut_off(set, all);
+        self.transport.network.cut_off(set, all);
 
         let rest = all.without(set);
         let side = if set.len() <= rest.len() { set } else { rest };
@@ -147,8 +147,8 @@ impl Cluster {
 
     #[inline(never)]
     pub(super) fn partition(&mut self, groups: &[Vec<NodeId>]) {
-        self.post.network.partition(groups, self.blueprint.roster.replicas);
-        let cuts = self.replicas.iter().map(|replica| self.post.network.cuts_from(replica.id()));
+        self.transport.network.partition(groups, self.blueprint.roster.replicas);
+        let cuts = self.replicas.iter().map(|replica| self.transport.network.cuts_from(replica.id()));
         self.partitions.push((self.now, cuts.collect()));
 
         // All groups but the largest count as cut off.
@@ -170,7 +170,7 @@ impl Cluster {
         let living: NodeSet =
             self.replicas.iter().filter(|replica| replica.node().is_some()).map(Replica::id).collect();
         let all = self.blueprint.roster.replicas;
-        let Some(fault) = self.post.grader.fault_of(event, living, all) else { return };
+        let Some(fault) = self.transport.grader.fault_of(event, living, all) else { return };
 
         match fault.strikes {
             FaultTarget::Down(id) => self.with_replica(id, Replica::crash),
@@ -188,8 +188,8 @@ impl Cluster {
 
     /// The user drops a message in flight.
     pub fn drop_message(&mut self, slot: Slot) {
-        if let Some(envelope) = self.post.take(slot) {
-            self.post.hash.mix(envelope.id.0 << 3 | Outcome::Dropped as u64);
+        if let Some(envelope) = self.transport.take(slot) {
+            self.transport.hash.mix(envelope.id.0 << 3 | Outcome::Dropped as u64);
             self.record_end(&envelope, Outcome::Dropped);
         }
     }
@@ -197,7 +197,7 @@ impl Cluster {
     /// The user duplicates a message in flight. The copy arrives with the original.
     pub fn duplicate_message(&mut self, slot: Slot) {
         self.record_handled(slot, Handled::Duplicated);
-        self.post.duplicate(slot);
+        self.transport.duplicate(slot);
     }
 
     /// The user reschedules a message in flight: to now, or by `by` microseconds. The message can no longer get lost.
@@ -206,12 +206,12 @@ impl Cluster {
         let how = if by.is_some() { Handled::Delayed } else { Handled::Delivered };
         self.record_handled(slot, how);
 
-        let arrives = self.post.envelope(slot).map_or(self.now, |envelope| envelope.arrives);
+        let arrives = self.transport.envelope(slot).map_or(self.now, |envelope| envelope.arrives);
         let time = match by {
             Some(by) => Micros(arrives.0.saturating_add_signed(by)).max(self.now),
             None => self.now,
         };
-        self.post.arrive_at(slot, time);
+        self.transport.arrive_at(slot, time);
         time
     }
 
@@ -226,7 +226,7 @@ impl Cluster {
     }
 
     fn record_handled(&mut self, slot: Slot, how: Handled) {
-        let Some(envelope) = self.post.envelope(slot) else { return };
+        let Some(envelope) = self.transport.envelope(slot) else { return };
 
         let kind = RecordKind::Handled { to: envelope.to, kind: envelope.body.kind(), how };
         self.records.push(Record {

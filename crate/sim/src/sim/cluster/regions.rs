@@ -98,7 +98,7 @@ impl Cluster {
         }
 
         let cast = Cast { replicas: self.replicas.len() as u8, clients: self.clients.count() as u8 };
-        self.post.network.set_routes(Routes::new(cast, |from, to| layout.route(from, to)));
+        self.transport.network.set_routes(Routes::new(cast, |from, to| layout.route(from, to)));
         self.layouts.push((self.now, Rc::new(layout)));
     }
 

@@ -17,10 +17,10 @@ impl Cluster {
     pub(super) fn tune(&mut self, tuning: &Tuning) {
         // Stored runs hash and record the order of messages apart from the other settings.
         if let Some(ordered) = tuning.ordered {
-            self.post.hash.mix_bytes(write_action(&Action::Tune(tuning.clone())).as_bytes());
-            if ordered != self.post.network.keeps_order() {
+            self.transport.hash.mix_bytes(write_action(&Action::Tune(tuning.clone())).as_bytes());
+            if ordered != self.transport.network.keeps_order() {
                 self.record_notice(NoticeKind::Ordered(ordered));
-                self.post.network.set_ordered(ordered);
+                self.transport.network.set_ordered(ordered);
             }
             if *tuning == (Tuning { ordered: Some(ordered), ..Tuning::default() }) {
                 return;
@@ -41,7 +41,7 @@ impl Cluster {
         for replica in &mut self.replicas {
             replica.set_settings(&self.blueprint.settings);
         }
-        *self.post.network.settings_mut() = after.network;
+        *self.transport.network.settings_mut() = after.network;
         self.tune_disks(tuning);
 
         self.clients.tune(tuning.retry, tuning.sessions);
@@ -103,7 +103,7 @@ impl Cluster {
 
         Setup {
             blueprint: self.blueprint.clone(),
-            network: self.post.network.settings().clone(),
+            network: self.transport.network.settings().clone(),
             asking: Asking {
                 retry: self.clients.retry(),
                 sessions: self.clients.have_sessions(),
@@ -130,6 +130,6 @@ impl Cluster {
     /// The settings of the network at `time`.
     #[must_use]
     pub fn network_at(&self, time: Micros) -> &NetworkSettings {
-        self.changes.at(time).map_or_else(|| self.post.network.settings(), |setup| &setup.network)
+        self.changes.at(time).map_or_else(|| self.transport.network.settings(), |setup| &setup.network)
     }
 }

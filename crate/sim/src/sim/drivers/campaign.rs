@@ -258,7 +258,7 @@ fn awake(cluster: &Cluster) -> impl Iterator<Item = &Node> {
 }
 
 fn is_open(cluster: &Cluster, from: &Node, to: &Node) -> bool {
-    from.id() == to.id() || !cluster.post().network.is_cut((from.id(), to.id()))
+    from.id() == to.id() || !cluster.transport().network.is_cut((from.id(), to.id()))
 }
 
 /// A node, and the others that can get its messages and answer them.
@@ -295,7 +295,7 @@ fn is_voting(cluster: &Cluster, candidate: &Node) -> bool {
     };
     let is_awake = |address: Address| awake(cluster).any(|node| Address::from(node.id()) == address);
 
-    let is_in_flight = cluster.post().in_flight().any(|envelope| {
+    let is_in_flight = cluster.transport().in_flight().any(|envelope| {
         matches!(&envelope.body, Body::Raft(message) if is_of_election(envelope.from, envelope.to, message))
             && is_awake(envelope.to)
     });
@@ -308,7 +308,7 @@ fn is_voting(cluster: &Cluster, candidate: &Node) -> bool {
 
 /// How long it takes until the entries that are on their way to a replica have arrived.
 fn time_to_last_entries(cluster: &Cluster, to: NodeId, now: Micros) -> Option<Micros> {
-    let with_entries = cluster.post().in_flight().filter(|envelope| {
+    let with_entries = cluster.transport().in_flight().filter(|envelope| {
         let has_entries =
             matches!(&envelope.body, Body::Raft(Message::AppendEntries { entries, .. }) if !entries.is_empty());
         has_entries && envelope.to == to.into() && envelope.doom.is_none()

@@ -9,7 +9,7 @@ use crate::scenario::{Handling, Scenario, Timed};
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::perform::QueueCommand;
 use crate::sim::network::envelope::Envelope;
-use crate::sim::network::post::Ticket;
+use crate::sim::network::transport::Ticket;
 use crate::trace::record::Record;
 
 use super::script::Script;
@@ -17,7 +17,7 @@ use super::tickets::Tickets;
 
 /// Observes every event right after it happened. The invariants watch a run this way, so `sim` need not know them.
 pub trait Watcher {
-    /// One event is over. `records` is what happened in it, and `cluster.post().fresh()` is what was sent.
+    /// One event is over. `records` is what happened in it, and `cluster.transport().fresh()` is what was sent.
     fn see(&mut self, cluster: &Cluster, records: &[Record]);
 
     /// The next event is about this message. The message is only looked up if the watcher asks for it.
@@ -107,7 +107,7 @@ impl<W: Watcher> Run<W> {
             Handling::Deliver => Some(self.cluster.reschedule_message(slot, None)),
             Handling::Delay(by) => Some(self.cluster.reschedule_message(slot, Some(by))),
             Handling::Drop => {
-                self.watcher.expect(|| self.cluster.post().envelope(slot));
+                self.watcher.expect(|| self.cluster.transport().envelope(slot));
                 self.cluster.drop_message(slot);
                 None
             }
@@ -130,10 +130,10 @@ impl<W: Watcher> Run<W> {
         self.watcher.see(&self.cluster, self.cluster.records());
         self.cluster.clear_records();
 
-        for &ticket in self.cluster.post().tickets() {
+        for &ticket in self.cluster.transport().tickets() {
             self.queue.push(ticket);
         }
-        self.cluster.post_mut().clear_fresh();
+        self.cluster.transport_mut().clear_fresh();
     }
 
     /// Processes all events up to `time`.

@@ -5,7 +5,7 @@ use std::collections::{BinaryHeap, VecDeque};
 
 use crate::raft::Micros;
 use crate::scenario::MessageId;
-use crate::sim::network::post::Ticket;
+use crate::sim::network::transport::Ticket;
 
 /// The tickets of all messages in flight.
 ///
@@ -61,7 +61,7 @@ impl Tickets {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::network::post::Slot;
+    use crate::sim::network::transport::Slot;
     use proptest::prelude::*;
 
     proptest! {

@@ -2,8 +2,8 @@
 
 pub(crate) mod envelope;
 pub(crate) mod past_messages;
-pub(crate) mod post;
 pub(crate) mod routes;
+pub(crate) mod transport;
 
 use std::sync::Arc;
 

@@ -14,12 +14,13 @@ use std::collections::VecDeque;
 
 use crate::scenario::MessageId;
 use crate::sim::clients::operator::OrderRequest;
-use crate::sim::network::post::Slot;
+use crate::sim::network::transport::Slot;
 
 /// The work that waits at one replica.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Backlog {
-    /// Messages that have arrived but are unread, in the order of arrival. Their envelopes stay in [`Post`](super::Post).
+    /// Messages that have arrived but are unread, in the order of arrival. Their envelopes stay in
+    /// [`Transport`](super::Transport).
     pub unread: VecDeque<(MessageId, Slot)>,
     /// The operator's orders. The replica handles them after the messages.
     pub orders: VecDeque<OrderRequest>,

@@ -138,7 +138,7 @@ impl Host {
     /// Whether anyone waits for writes or records them.
     #[inline]
     fn has_write_listeners(&self, context: &ReplicaContext<'_>) -> bool {
-        context.post.journaling || context.writes.is_some() || !self.held.is_empty()
+        context.transport.journaling || context.writes.is_some() || !self.held.is_empty()
     }
 
     /// Whether a write is durable as soon as it is issued.
@@ -155,7 +155,7 @@ impl Host {
         if let Some(writes) = &mut context.writes {
             writes.push(Written { write, last: self.disk.durable().1.last_index() });
         }
-        if context.post.journaling {
+        if context.transport.journaling {
             self.record(context, RecordKind::Synced);
         }
         self.record_hard_state(hard_state, context);
@@ -181,8 +181,8 @@ impl Host {
     /// Sends a message from this replica.
     #[inline]
     pub(in crate::sim) fn post(&self, to: Address, body: Body, context: &mut ReplicaContext<'_>) {
-        context.post.told = context.records.len() as u32;
-        context.post.send(context.now, self.id.into(), to, self.leader, body);
+        context.transport.told = context.records.len() as u32;
+        context.transport.send(context.now, self.id.into(), to, self.leader, body);
     }
 
     /// Adds a record about this replica to the trace.
@@ -280,7 +280,7 @@ impl Effects for HostEffects<'_, '_> {
             host.answer_pending(index, entry.term, answer.as_ref(), context);
             index = index.next();
         }
-        context.post.hash.mix(host.applied.0);
+        context.transport.hash.mix(host.applied.0);
 
         // Schedule a snapshot once enough entries have been applied since the last one (§7).
         let threshold = blueprint.settings.snapshot_threshold;
@@ -319,7 +319,7 @@ impl Effects for HostEffects<'_, '_> {
         host.load(&snapshot);
 
         host.requests.drop_covered_by_snapshot(host.applied);
-        context.post.hash.mix(host.applied.0);
+        context.transport.hash.mix(host.applied.0);
     }
 
     fn read_ready(&mut self, read: ReadId, _: LogIndex) {

@@ -17,7 +17,7 @@ use crate::raft::{
     Payload, Persist, Role, Roster, Rules, Term,
 };
 use crate::scenario::{Address, Behavior};
-use crate::sim::network::post::Post;
+use crate::sim::network::transport::Transport;
 use crate::sim::replica::backlog::Backlog;
 use crate::sim::replica::disk::Disk;
 use crate::sim::replica::host::{Host, HostEffects};
@@ -90,7 +90,7 @@ pub struct ReplicaContext<'a> {
     /// What the replica was created from.
     pub blueprint: &'a Blueprint,
     /// Where its messages go.
-    pub post: &'a mut Post,
+    pub transport: &'a mut Transport,
     /// Where events are recorded.
     pub records: &'a mut Vec<Record>,
     /// The commands that were decoded last, by this replica or another.

@@ -214,7 +214,7 @@ impl Replica {
     #[inline]
     fn redirect(&mut self, request: &Request, leader: Option<NodeId>, context: &mut ReplicaContext<'_>) {
         // With version 1 of the grader there is nothing to remember: its clients name the leader that they cannot reach.
-        if context.post.grader.version == GraderVersion::V2 {
+        if context.transport.grader.version == GraderVersion::V2 {
             self.host.requests.note_redirect(request.client, leader);
         }
 

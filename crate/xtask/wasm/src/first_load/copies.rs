@@ -5,7 +5,7 @@
 //! nanoseconds. There is one for each length, and a call of it is shorter than the instruction that it replaces.
 //!
 //! Not copying is better still: a processor stalls when it reads as one word what was just written in parts.
-//! So `Post` in `crate/sim/src/sim` builds and reads each envelope in place.
+//! So `Transport` in `crate/sim/src/sim` builds and reads each envelope in place.
 
 use std::collections::BTreeMap;
 use std::path::Path;

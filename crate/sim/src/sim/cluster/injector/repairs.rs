@@ -52,7 +52,7 @@ impl Cluster {
         }
 
         // A link that was cut for good must stay cut after the repair.
-        links.retain(|&link| !self.post.network.is_cut(link) || self.injector.will_heal(link));
+        links.retain(|&link| !self.transport.network.is_cut(link) || self.injector.will_heal(link));
         self.set_cuts(&links, true);
         self.plan_repair(lasts, Repair::Heal(links));
     }
@@ -102,7 +102,7 @@ impl Cluster {
             Repair::Heal(mut links) => {
                 links.retain(|&(from, to)| {
                     !self.injector.will_heal((from, to))
-                        && !self.post.network.separates(from.into(), to.into())
+                        && !self.transport.network.separates(from.into(), to.into())
                 });
                 self.set_cuts(&links, false);
             }

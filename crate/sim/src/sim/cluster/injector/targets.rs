@@ -56,7 +56,7 @@ impl Cluster {
     fn prefer_healthy(&self, candidates: NodeSet) -> NodeSet {
         let is_healthy = |&id: &NodeId| {
             let others = self.blueprint.roster.replicas.without(NodeSet::only(id));
-            let reached = others.without(self.post.network.cuts_from(id));
+            let reached = others.without(self.transport.network.cuts_from(id));
             !reached.is_empty() && !self.replicas[id.index()].is_paused()
         };
 

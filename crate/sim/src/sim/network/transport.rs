@@ -43,9 +43,9 @@ pub struct Ticket {
 /// The storage of a slot. Readers get the box itself, because an envelope is expensive to move.
 pub type EnvelopeBox = Box<Option<Envelope>>;
 
-/// The transport: sends messages and stores them until they are handled. The driver decides in which order that happens.
+/// Sends messages and stores them until they are handled. The driver decides in which order that happens.
 #[derive(Clone, Debug)]
-pub struct Post {
+pub struct Transport {
     /// Decides what happens to each message.
     pub network: Network,
     /// The CS 3700 grader, which sees every message.
@@ -67,7 +67,7 @@ pub struct Post {
     fresh: Vec<Ticket>,
 }
 
-impl Post {
+impl Transport {
     /// Starts without messages.
     #[must_use]
     pub fn new(network: Network, seed: u64) -> Self {
@@ -180,7 +180,7 @@ impl Post {
         self.store(Envelope { id, due, doom: None, told: self.told, copy: true, ..original });
     }
 
-    /// Takes out a message to be read. [`Post::recycle`] takes the box back.
+    /// Takes out a message to be read. [`Transport::recycle`] takes the box back.
     #[inline]
     pub fn open(&mut self, slot: Slot) -> EnvelopeBox {
         let spare = self.spare.take().unwrap_or_default();
@@ -257,12 +257,12 @@ impl Post {
         numbered.filter_map(|(slot, stored)| Some((slot, (**stored).as_ref()?)))
     }
 
-    /// The messages sent since [`Post::clear_fresh`] was called, in the order of sending.
+    /// The messages sent since [`Transport::clear_fresh`] was called, in the order of sending.
     pub fn fresh(&self) -> impl Iterator<Item = (Slot, &Envelope)> {
         self.fresh.iter().filter_map(|&Ticket { slot, .. }| Some((slot, self.envelope(slot)?)))
     }
 
-    /// The tickets of the messages in [`Post::fresh`].
+    /// The tickets of the messages in [`Transport::fresh`].
     #[must_use]
     #[inline]
     pub fn tickets(&self) -> &[Ticket] {
@@ -294,15 +294,15 @@ mod tests {
             commit: LogIndex::ZERO,
             round: None,
         };
-        let mut post = Post::new(Network::new(Scenario::default().network, 1), 1);
+        let mut transport = Transport::new(Network::new(Scenario::default().network, 1), 1);
         for entries in [Entries::from(entry), Entries::default()] {
-            post.send(Micros(0), NodeId(0).into(), NodeId(1).into(), None, Body::Raft(appends(entries)));
+            transport.send(Micros(0), NodeId(0).into(), NodeId(1).into(), None, Body::Raft(appends(entries)));
         }
-        let slots: Vec<Slot> = post.tickets().iter().map(|ticket| ticket.slot).collect();
+        let slots: Vec<Slot> = transport.tickets().iter().map(|ticket| ticket.slot).collect();
         for slot in slots {
-            let opened = post.open(slot);
-            post.recycle(opened);
+            let opened = transport.open(slot);
+            transport.recycle(opened);
         }
-        assert_eq!((Rc::strong_count(&command), post.in_flight().count()), (1, 0));
+        assert_eq!((Rc::strong_count(&command), transport.in_flight().count()), (1, 0));
     }
 }
