@@ -1,7 +1,7 @@
 //! Maps client messages to their operations.
 
 use crate::raft::Micros;
-use crate::sim::{Body, Cluster, Exchange, RequestId};
+use crate::sim::{Body, ClientOperation, Cluster, RequestId};
 
 use super::arrows::Arrow;
 
@@ -51,7 +51,7 @@ impl Operations {
 fn sent_for(id: RequestId, cluster: &Cluster) -> u32 {
     let history = cluster.clients().history();
     let newest = (0..history.len()).rev().take(LOOK_BACK);
-    let sent = |exchange: &Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
+    let sent = |operation: &ClientOperation| operation.last_request().is_some_and(|(last, _)| last == id);
     let index = newest.into_iter().find(|&index| history.get(index).is_some_and(sent));
     index.map_or(0, |index| u32::try_from(index + 1).unwrap_or(0))
 }
@@ -64,8 +64,8 @@ pub(super) fn of(arrows: &[Arrow], cluster: &Cluster) -> Vec<Operation> {
     positions.dedup();
     let history = cluster.clients().history();
     let operation_at = |position: u32| {
-        let exchange = history.get(position as usize - 1)?;
-        Some(Operation { place: position, asked: exchange.asked, text: exchange.op.to_string() })
+        let operation = history.get(position as usize - 1)?;
+        Some(Operation { place: position, asked: operation.asked, text: operation.op.to_string() })
     };
     positions.into_iter().filter_map(operation_at).collect()
 }

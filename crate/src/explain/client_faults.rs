@@ -1,11 +1,11 @@
 //! The words for requests that a fault has hit. The cluster is not to blame for these.
 
 use crate::scenario::GiveUpReason;
-use crate::sim::{Exchange, GivenUp};
+use crate::sim::{ClientOperation, GivenUp};
 
 /// What a fault means for the client.
-pub(crate) fn consequence(exchange: &Exchange, GivenUp { at, reason }: GivenUp) -> String {
-    let client = exchange.client;
+pub(crate) fn consequence(operation: &ClientOperation, GivenUp { at, reason }: GivenUp) -> String {
+    let client = operation.client;
 
     match reason {
         GiveUpReason::Lost => {
@@ -14,7 +14,7 @@ pub(crate) fn consequence(exchange: &Exchange, GivenUp { at, reason }: GivenUp) 
         GiveUpReason::AnswerLost => {
             format!("A fault dropped the answer, so {client} cannot tell this from a lost request.")
         }
-        GiveUpReason::Late => match &exchange.answer {
+        GiveUpReason::Late => match &operation.answer {
             Some((answered, by, _)) => format!(
                 "A fault delayed it, so {client}'s program got an error at {at} ms. The answer of {by} came at {answered} ms."
             ),

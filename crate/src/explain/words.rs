@@ -3,7 +3,7 @@
 use crate::explain::lost_requests::is_lost_for_good;
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, NodeId, Payload};
-use crate::sim::{Cluster, Exchange, Reply};
+use crate::sim::{ClientOperation, Cluster, Reply};
 
 use playground_sim::words::NOT_SET;
 pub(crate) use playground_sim::words::{label, request_text};
@@ -65,21 +65,21 @@ pub(crate) fn reply_text(op: &Op, reply: &Reply, by: NodeId, leader: Option<Node
 }
 
 /// How a request has ended, as far as its client knows.
-pub(crate) fn outcome_text(exchange: &Exchange, cluster: &Cluster) -> String {
-    if let Some(given_up) = exchange.given_up() {
+pub(crate) fn outcome_text(operation: &ClientOperation, cluster: &Cluster) -> String {
+    if let Some(given_up) = operation.given_up() {
         return given_up.reason.text().into();
     }
 
-    let Some((_, by, reply)) = &exchange.answer else {
-        return if is_lost_for_good(cluster, exchange) { "no answer coming" } else { "waiting" }.into();
+    let Some((_, by, reply)) = &operation.answer else {
+        return if is_lost_for_good(cluster, operation) { "no answer coming" } else { "waiting" }.into();
     };
-    reply_text(&exchange.op, reply, *by, named_leader(exchange, cluster))
+    reply_text(&operation.op, reply, *by, named_leader(operation, cluster))
 }
 
 /// The leader that a final redirect named. Another replica may lead by now.
-pub(super) fn named_leader(exchange: &Exchange, cluster: &Cluster) -> Option<NodeId> {
-    let Some((at, _, Reply::Redirect)) = exchange.answer else { return None };
-    let (request, _) = exchange.last_request()?;
+pub(super) fn named_leader(operation: &ClientOperation, cluster: &Cluster) -> Option<NodeId> {
+    let Some((at, _, Reply::Redirect)) = operation.answer else { return None };
+    let (request, _) = operation.last_request()?;
     cluster.past_messages().between(at, at).find(|message| message.answers == Some(request))?.leader
 }
 

@@ -138,7 +138,7 @@ impl Simulation {
     /// # Errors
     /// Only if JavaScript is out of memory.
     pub fn request_command(&self, number: usize) -> Result<Option<Ts<CommandView>>, JsValue> {
-        let exchange = self.moment.cluster.clients().history().get(number);
-        exchange.map(|exchange| shown(&CommandView::of_op(&exchange.op, None))).transpose()
+        let operation = self.moment.cluster.clients().history().get(number);
+        operation.map(|operation| shown(&CommandView::of_op(&operation.op, None))).transpose()
     }
 }

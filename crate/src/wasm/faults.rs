@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::{Cluster, Exchange, GivenUp, HostEvent, Record, RecordKind};
+use crate::sim::{ClientOperation, Cluster, GivenUp, HostEvent, Record, RecordKind};
 
 use super::packed::time;
 
@@ -81,12 +81,12 @@ pub struct RequestFaultView {
 }
 
 impl RequestFaultView {
-    pub(super) fn new(operation: usize, exchange: &Exchange) -> Option<Self> {
-        match exchange.given_up() {
+    pub(super) fn new(operation: usize, client_operation: &ClientOperation) -> Option<Self> {
+        match client_operation.given_up() {
             Some(GivenUp { at, reason }) => {
                 Some(Self { operation, text: reason.text(), ended: Some(at.0 as f64) })
             }
-            None => exchange.is_delayed().then_some(Self { operation, text: "slow", ended: None }),
+            None => client_operation.is_delayed().then_some(Self { operation, text: "slow", ended: None }),
         }
     }
 }

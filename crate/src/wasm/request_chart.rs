@@ -65,16 +65,16 @@ impl Simulation {
         let mut taken = Vec::new();
 
         let mut dots = Vec::new();
-        for (number, exchange) in history.iter_from(0).enumerate() {
-            let Some(kind) = RequestKind::of(exchange) else { continue };
-            let latency = match RequestStatus::of(exchange) {
-                RequestStatus::Succeeded(at) => Some(at.0 - exchange.asked.0),
+        for (number, operation) in history.iter_from(0).enumerate() {
+            let Some(kind) = RequestKind::of(operation) else { continue };
+            let latency = match RequestStatus::of(operation) {
+                RequestStatus::Succeeded(at) => Some(at.0 - operation.asked.0),
                 _ => None,
             };
 
             if history.len() > MAX_SINGLE_DOTS {
-                if column != exchange.asked.0 / column_width {
-                    column = exchange.asked.0 / column_width;
+                if column != operation.asked.0 / column_width {
+                    column = operation.asked.0 / column_width;
                     taken.clear();
                 }
 
@@ -88,7 +88,7 @@ impl Simulation {
             dots.push(shown(&RequestDot {
                 number,
                 is_get: kind == RequestKind::Get,
-                asked_ms: millis(exchange.asked),
+                asked_ms: millis(operation.asked),
                 latency_ms: latency.map(|micros| micros as f64 / 1_000.0),
             })?);
         }
@@ -100,17 +100,17 @@ impl Simulation {
     /// # Errors
     /// Only if JavaScript is out of memory.
     pub fn request_parts(&self, number: usize) -> Result<Option<Ts<RequestParts>>, JsValue> {
-        let Some(exchange) = self.moment.cluster.clients().history().get(number) else { return Ok(None) };
+        let Some(operation) = self.moment.cluster.clients().history().get(number) else { return Ok(None) };
 
         let mut parts = Vec::new();
-        if let Some((_, replica, _)) = exchange.answer {
-            for part in parts_of(exchange, &self.trace) {
-                let (kind, text) = describe(part.phase, exchange.client, replica);
+        if let Some((_, replica, _)) = operation.answer {
+            for part in parts_of(operation, &self.trace) {
+                let (kind, text) = describe(part.phase, operation.client, replica);
                 parts.push(RequestPart { kind, text, ms: millis(part.length) });
             }
         }
 
-        shown(&RequestParts { request: AnswerView::new(number, exchange, &self.moment.cluster), parts })
+        shown(&RequestParts { request: AnswerView::new(number, operation, &self.moment.cluster), parts })
             .map(Some)
     }
 }

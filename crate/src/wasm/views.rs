@@ -21,7 +21,7 @@ use crate::explain::{Law, deciding_rule, has_cause, words};
 use crate::kv::Session;
 use crate::raft::{Configuration, Log, LogIndex, Node, NodeId, Pace, Payload, Rule};
 use crate::sim::{
-    ClientId, Cluster, ClusterAction, Envelope, Exchange, NoticeKind, Record, Replica, Reply, Topic,
+    ClientId, ClientOperation, Cluster, ClusterAction, Envelope, NoticeKind, Record, Replica, Reply, Topic,
     describe, fields,
 };
 
@@ -409,30 +409,30 @@ pub struct AnswerView {
 }
 
 impl AnswerView {
-    pub(super) fn new(number: usize, exchange: &Exchange, cluster: &Cluster) -> Self {
-        let answer = exchange.answer.as_ref();
+    pub(super) fn new(number: usize, operation: &ClientOperation, cluster: &Cluster) -> Self {
+        let answer = operation.answer.as_ref();
         let value = answer.and_then(|(_, _, reply)| match reply {
             Reply::Ok(Some(value)) => Some(value.to_string()),
             _ => None,
         });
         Self {
             number,
-            client: exchange.client.to_string(),
-            op: words::request_text(&exchange.op),
-            outcome: outcome_name(exchange),
-            result: words::outcome_text(exchange, cluster),
+            client: operation.client.to_string(),
+            op: words::request_text(&operation.op),
+            outcome: outcome_name(operation),
+            result: words::outcome_text(operation, cluster),
             value,
             from: answer.map(|(_, by, _)| by.to_string()),
-            asked: exchange.asked.0 as f64,
+            asked: operation.asked.0 as f64,
             answered: answer.map(|(at, ..)| at.0 as f64),
         }
     }
 }
 
 /// Empty while the request's program waits.
-fn outcome_name(exchange: &Exchange) -> &'static str {
-    match &exchange.answer {
-        _ if exchange.given_up().is_some() => "given up",
+fn outcome_name(operation: &ClientOperation) -> &'static str {
+    match &operation.answer {
+        _ if operation.given_up().is_some() => "given up",
         Some((_, _, reply)) => reply.name(),
         None => "",
     }

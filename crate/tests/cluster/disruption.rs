@@ -154,7 +154,7 @@ fn in_the_scenario_of_check_quorum_the_leader_steps_down_before_it_hears_of_anot
     assert!(trial.leader().is_none(), "no other leads yet");
     trial.runs(2_400);
     let history = trial.cluster().clients().history();
-    assert!(history.iter_from(0).all(|exchange| exchange.answer.is_some()), "every request is answered");
+    assert!(history.iter_from(0).all(|operation| operation.answer.is_some()), "every request is answered");
 }
 
 #[test]

@@ -66,9 +66,9 @@ fn each_request_may_say_how_it_is_answered() {
     }
     let history = trial.cluster().clients().history();
     let answered = history.iter_from(history.len() - ways.count());
-    for exchange in answered {
-        let answer = exchange.answer.as_ref().map(|(.., reply)| reply);
-        assert_eq!(answer, Some(&Reply::Ok(Some("1".into()))), "{exchange:?}");
+    for operation in answered {
+        let answer = operation.answer.as_ref().map(|(.., reply)| reply);
+        assert_eq!(answer, Some(&Reply::Ok(Some("1".into()))), "{operation:?}");
     }
     assert_eq!(trial.node(leader).log().last_index().0, before + 1, "one of the four went through the log");
 }

@@ -4,7 +4,7 @@ use raft_playground::check::Checker;
 use raft_playground::kv::Op;
 use raft_playground::raft::{Micros, Node, NodeId, Role};
 use raft_playground::sim::{
-    Action, ClientId, Cluster, Exchange, Link, Replica, Reply, Run, Scenario, Target, Timed,
+    Action, ClientId, ClientOperation, Cluster, Link, Replica, Reply, Run, Scenario, Target, Timed,
 };
 
 /// The replica that the paper calls S`number`.
@@ -205,7 +205,7 @@ impl Trial {
 }
 
 fn answer(cluster: &Cluster, Request(index): Request) -> Option<Reply> {
-    let answer = |exchange: &Exchange| exchange.answer.as_ref().map(|(.., reply)| reply.clone());
+    let answer = |operation: &ClientOperation| operation.answer.as_ref().map(|(.., reply)| reply.clone());
     cluster.clients().history().get(index).and_then(answer)
 }
 

@@ -90,7 +90,7 @@ impl<'a, M: StateMachine> Client<'a, M> {
         let machines = self.driver.machines::<M>();
 
         let pending = self.start(machines.add(command), |&Served { driver, request, .. }| {
-            let (op, entry) = driver.exchange(request, |exchange| (exchange.op.clone(), exchange.entry));
+            let (op, entry) = driver.operation(request, |operation| (operation.op.clone(), operation.entry));
             driver.machines::<M>().answer(&op, entry)
         });
         machines.note_request(pending.request);

@@ -65,7 +65,7 @@ impl Driver {
 
         // A sleep that races the request starts together with it.
         let noticeable_from =
-            if kind == Kind::Late { Micros::NEVER } else { self.exchange(request, |one| one.asked) };
+            if kind == Kind::Late { Micros::NEVER } else { self.operation(request, |one| one.asked) };
         let lasted = Micros(self.now().0 - since.0);
         self.faults.long.set(LongFault::EndedEarly { client, lasted, noticeable_from });
         true

@@ -59,10 +59,10 @@ pub fn stalls(
     let history = cluster.clients().history().iter_from(0);
     // The writes of a client that is cut off with its region may never have reached the majority.
     let history =
-        history.filter(|exchange| !cluster.layout_at(exchange.asked).is_isolated(exchange.client.into()));
+        history.filter(|operation| !cluster.layout_at(operation.asked).is_isolated(operation.client.into()));
     // Neither may those that a fault has hit on their way.
-    let history = history.filter(|exchange| exchange.given_up().is_none() && !exchange.is_delayed());
-    let mut writes = history.filter(|exchange| !matches!(*exchange.op, Op::Get { .. })).peekable();
+    let history = history.filter(|operation| operation.given_up().is_none() && !operation.is_delayed());
+    let mut writes = history.filter(|operation| !matches!(*operation.op, Op::Get { .. })).peekable();
 
     let mut stalls = Vec::new();
     for (from, until) in quiet {

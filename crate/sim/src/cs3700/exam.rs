@@ -15,8 +15,8 @@ use crate::json::{BadInput, written};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Revision, read_action};
 use crate::sim::{
-    Action, Address, Body, ClientContext, ClientId, Clients, Cs3700Event, Exchange, Generator, Network,
-    Record, Reply, RequestId, Scenario, Script, Slot, Target, Transport,
+    Action, Address, Body, ClientContext, ClientId, ClientOperation, Clients, Cs3700Event, Generator,
+    Network, Record, Reply, RequestId, Scenario, Script, Slot, Target, Transport,
 };
 
 use super::grading::{Meter, Report, report};
@@ -264,7 +264,8 @@ impl Exam {
 
     /// The expected answer to a client's get of one of its own keys.
     fn last_value(&self, client: ClientId, id: RequestId) -> Option<&str> {
-        let asked = |exchange: &&Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
+        let asked =
+            |operation: &&ClientOperation| operation.last_request().is_some_and(|(last, _)| last == id);
         let asked_for = self.clients.history().iter_from(0).find(asked)?.op.key()?;
         let mut own = self.clients.beliefs().acknowledged(client).iter();
         own.find(|(key, _)| key == asked_for).map(|(_, value)| value.as_str())

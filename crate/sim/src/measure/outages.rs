@@ -108,18 +108,18 @@ fn all_waits(cluster: &Cluster, now: Micros) -> Vec<Outage> {
     let mut candidates = history
         .iter_from(0)
         .enumerate()
-        .filter(|(_, exchange)| exchange.asks_again() && RequestKind::of(exchange).is_some())
-        .filter(|(_, exchange)| RequestStatus::of(exchange) != RequestStatus::Failed)
+        .filter(|(_, operation)| operation.asks_again() && RequestKind::of(operation).is_some())
+        .filter(|(_, operation)| RequestStatus::of(operation) != RequestStatus::Failed)
         .peekable();
 
     let mut waits = Vec::new();
     let mut last_success = Micros::ZERO;
     for success in successes(cluster).into_iter().map(Some).chain([None]) {
         let until = success.map_or(now, |(at, _)| at);
-        if let Some(&(request, exchange)) = candidates.peek()
-            && exchange.asked < until
+        if let Some(&(request, operation)) = candidates.peek()
+            && operation.asked < until
         {
-            let from = exchange.asked.max(last_success);
+            let from = operation.asked.max(last_success);
             waits.push(Outage { from, until, is_over: success.is_some(), request });
         }
         last_success = until;
@@ -138,8 +138,8 @@ fn all_waits(cluster: &Cluster, now: Micros) -> Vec<Outage> {
 /// The time and history index of each success, in order of time. An opened session counts as one.
 fn successes(cluster: &Cluster) -> Vec<(Micros, usize)> {
     let mut successes = Vec::new();
-    for (index, exchange) in cluster.clients().history().iter_from(0).enumerate() {
-        if let RequestStatus::Succeeded(at) = RequestStatus::of(exchange) {
+    for (index, operation) in cluster.clients().history().iter_from(0).enumerate() {
+        if let RequestStatus::Succeeded(at) = RequestStatus::of(operation) {
             successes.push((at, index));
         }
     }

@@ -1,7 +1,7 @@
 //! Splits the latency of one request into parts that add up.
 
 use crate::raft::{Event, LogIndex, Micros, NodeId};
-use crate::sim::{Exchange, RecordKind, Trace};
+use crate::sim::{ClientOperation, RecordKind, Trace};
 
 use super::requests::RequestStatus;
 
@@ -35,14 +35,14 @@ pub struct Part {
 
 /// The parts of a request's latency in order, without those that took no time. Empty if it has no answer.
 #[must_use]
-pub fn parts_of(exchange: &Exchange, trace: &Trace) -> Vec<Part> {
-    let Some((answered, by, _)) = exchange.answer else { return Vec::new() };
-    let timing = exchange.timing();
+pub fn parts_of(operation: &ClientOperation, trace: &Trace) -> Vec<Part> {
+    let Some((answered, by, _)) = operation.answer else { return Vec::new() };
+    let timing = operation.timing();
 
-    let (work, work_began) = if exchange.entry > LogIndex::ZERO {
-        let appended = appended_at(trace, by, exchange.entry, timing.arrived, timing.answer_sent);
+    let (work, work_began) = if operation.entry > LogIndex::ZERO {
+        let appended = appended_at(trace, by, operation.entry, timing.arrived, timing.answer_sent);
         (Phase::Commit, appended.unwrap_or(timing.arrived))
-    } else if RequestStatus::of(exchange) == RequestStatus::Failed {
+    } else if RequestStatus::of(operation) == RequestStatus::Failed {
         (Phase::Held, timing.arrived)
     } else {
         (Phase::Read, timing.arrived)
@@ -58,7 +58,7 @@ pub fn parts_of(exchange: &Exchange, trace: &Trace) -> Vec<Part> {
     ];
 
     let mut parts = Vec::new();
-    let mut start = exchange.asked;
+    let mut start = operation.asked;
     for (phase, end) in ends {
         if end > start {
             parts.push(Part { phase, length: Micros(end.0 - start.0) });

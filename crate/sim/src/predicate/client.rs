@@ -4,7 +4,7 @@
 
 use crate::json::BadInput;
 use crate::kv::Text;
-use crate::sim::{ClientId, Exchange, Reply};
+use crate::sim::{ClientId, ClientOperation, Reply};
 
 use super::evaluate::Sight;
 use super::expression::Expr;
@@ -47,13 +47,13 @@ impl OfClient {
     pub(super) fn value(self, id: ClientId, sight: &Sight<'_>) -> Value {
         let clients = sight.cluster.clients();
         let Some(inbox) = clients.inbox(id) else { return Value::None };
-        let exchange = |index: Option<usize>| clients.history().get(index?);
-        let asked = |exchange: &Exchange| Text::from(exchange.op.to_string().as_str());
-        let reply = || Some(&exchange(inbox.last())?.answer.as_ref()?.2);
+        let operation = |index: Option<usize>| clients.history().get(index?);
+        let asked = |operation: &ClientOperation| Text::from(operation.op.to_string().as_str());
+        let reply = || Some(&operation(inbox.last())?.answer.as_ref()?.2);
         match self {
             Self::Open => Value::count(inbox.open().len() as u64),
-            Self::WaitsFor => exchange(inbox.open().first().copied()).map(asked).into(),
-            Self::Asked => exchange(inbox.last()).map(asked).into(),
+            Self::WaitsFor => operation(inbox.open().first().copied()).map(asked).into(),
+            Self::Asked => operation(inbox.last()).map(asked).into(),
             Self::Answer => reply().map(|reply| Text::from(reply.name())).into(),
             Self::Value => match reply() {
                 Some(Reply::Ok(value)) => value.clone().into(),

@@ -19,8 +19,8 @@ pub(super) fn has_own_machine(cluster: &Cluster) -> bool {
         .clients()
         .history()
         .iter_from(0)
-        .find(|exchange| !matches!(*exchange.op, Op::OpenSession { .. }));
-    first.is_some_and(|exchange| matches!(*exchange.op, Op::Call { .. }))
+        .find(|operation| !matches!(*operation.op, Op::OpenSession { .. }));
+    first.is_some_and(|operation| matches!(*operation.op, Op::Call { .. }))
 }
 
 /// The topic of a record, by which the page filters.

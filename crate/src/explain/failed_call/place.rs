@@ -11,7 +11,7 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::trouble::part::Part;
 use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
-use crate::sim::{Address, Body, Envelope, Exchange, Kind, Outcome, Record, RecordKind, Reply, Wait};
+use crate::sim::{Address, Body, ClientOperation, Envelope, Kind, Outcome, Record, RecordKind, Reply, Wait};
 
 use super::Call;
 use super::replay::{Attempt, Replay};
@@ -132,10 +132,10 @@ pub(super) fn of(replay: &Replay, now: Micros) -> Option<Stay> {
         return Some(Scene { case, diagnosis, subject: "The change", since: from, now }.change(voters));
     }
 
-    let (exchange, attempts) = replay.attempts()?;
-    let is_own = replay.call().exchange(case.cluster)?.last_request().is_some();
+    let (operation, attempts) = replay.attempts()?;
+    let is_own = replay.call().operation(case.cluster)?.last_request().is_some();
     let subject = if is_own { "The request" } else { "The request for a session" };
-    Scene { case, diagnosis, subject, since: exchange.asked, now }.request(exchange, attempts)
+    Scene { case, diagnosis, subject, since: operation.asked, now }.request(operation, attempts)
 }
 
 struct Scene<'a> {
@@ -149,7 +149,7 @@ struct Scene<'a> {
 }
 
 impl Scene<'_> {
-    fn request(mut self, exchange: &Exchange, attempts: &[Attempt]) -> Option<Stay> {
+    fn request(mut self, operation: &ClientOperation, attempts: &[Attempt]) -> Option<Stay> {
         let (case, cluster) = (self.case, self.case.cluster);
         let is_of = |attempt: &Attempt, envelope: &Envelope| matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == attempt.id);
         let messages: Vec<&Envelope> = cluster
@@ -179,23 +179,23 @@ impl Scene<'_> {
         let attempt = held.or_else(|| to_leader().find(is_coming)).or(attempts.last())?;
         self.since = attempt
             .sent
-            .after(cluster.latency_between(exchange.client.into(), attempt.to.into(), attempt.sent).1);
+            .after(cluster.latency_between(operation.client.into(), attempt.to.into(), attempt.sent).1);
 
         let stay = match (wait_of(attempt), message_of(attempt)) {
             (Some(wait), _) => self.at_replica(attempt.to, Some(wait))?,
             (None, Some(message)) if cluster.is_unread(message.id) => self.at_replica(attempt.to, None)?,
             (None, Some(message)) => match self.obstacle(message) {
-                Some(how) => self.lost(exchange, attempt, stopped_by(how, exchange, attempt)),
+                Some(how) => self.lost(operation, attempt, stopped_by(how, operation, attempt)),
                 None => {
                     self.on_link(message).and(self.diagnosis.leader.is_none().then(|| self.cause()).flatten())
                 }
             },
-            (None, None) if exchange.is_held_back() => self.held_back(exchange),
-            (None, None) => self.ended(exchange, attempt),
+            (None, None) if operation.is_held_back() => self.held_back(operation),
+            (None, None) => self.ended(operation, attempt),
         };
 
         // Whatever holds the request, it cannot get to the leader from there.
-        let client = exchange.client;
+        let client = operation.client;
         let out_of_reach = self
             .diagnosis
             .leader
@@ -233,17 +233,17 @@ impl Scene<'_> {
         Stay::new(Place::Link, format!("{what} needed {took} to cross the link from {from} to {to}."))
     }
 
-    fn held_back(&self, exchange: &Exchange) -> Stay {
+    fn held_back(&self, operation: &ClientOperation) -> Stay {
         if self.diagnosis.leader.is_none() {
             return self.without_leader();
         }
-        let client = exchange.client;
+        let client = operation.client;
         let text = format!("{} was redirected again and again, so {client} held it back.", self.subject);
         Stay::new(Place::Queue, text).and(self.cause())
     }
 
     /// The attempt is neither on its way nor at its replica.
-    fn ended(&self, exchange: &Exchange, attempt: &Attempt) -> Stay {
+    fn ended(&self, operation: &ClientOperation, attempt: &Attempt) -> Stay {
         let (case, to) = (self.case, attempt.to);
         let later = || case.trace.rare(case.since(attempt.record));
 
@@ -253,7 +253,7 @@ impl Scene<'_> {
         };
         let lost_message = later().find_map(|(number, record)| match record.kind {
             RecordKind::Ended { kind: Kind::Request | Kind::Answer, how, .. } if is_its_message(record) => {
-                Some((number, stopped_by(how, exchange, attempt)))
+                Some((number, stopped_by(how, operation, attempt)))
             }
             _ => None,
         });
@@ -271,13 +271,13 @@ impl Scene<'_> {
         };
 
         match lost_message.or_else(forgotten) {
-            Some((number, end)) => self.lost(exchange, attempt, end).since(case.moment(number)),
-            None => self.lost(exchange, attempt, (format!("{to} did not answer"), None)),
+            Some((number, end)) => self.lost(operation, attempt, end).since(case.moment(number)),
+            None => self.lost(operation, attempt, (format!("{to} did not answer"), None)),
         }
     }
 
     /// The wait for a retry counts toward whatever ended the attempt.
-    fn lost(&self, exchange: &Exchange, attempt: &Attempt, (end, named): End) -> Stay {
+    fn lost(&self, operation: &ClientOperation, attempt: &Attempt, (end, named): End) -> Stay {
         // No other attempt could have succeeded either.
         if self.diagnosis.cause.lacks_majority()
             && let Some(cause) = self.cause()
@@ -287,7 +287,7 @@ impl Scene<'_> {
 
         let will_retry = self.case.cluster.clients().asks_again_at(attempt.id).is_some();
         let then = if will_retry { "was waiting to retry" } else { "did not retry" };
-        Stay::new(Place::Lost, format!("{end}, and {} {then}.", exchange.client))
+        Stay::new(Place::Lost, format!("{end}, and {} {then}.", operation.client))
             .naming(named)
             .and(self.cause())
     }
@@ -639,8 +639,8 @@ impl Scene<'_> {
 pub(super) type End = (String, Option<Part>);
 
 /// Why a message of this attempt did not arrive.
-fn stopped_by(how: Outcome, exchange: &Exchange, &Attempt { to, .. }: &Attempt) -> End {
-    let client = exchange.client;
+fn stopped_by(how: Outcome, operation: &ClientOperation, &Attempt { to, .. }: &Attempt) -> End {
+    let client = operation.client;
     match how {
         Outcome::Down => (format!("The request went to {to}, which was down"), Some(Part::Restart(to))),
         Outcome::Cut => (format!("{client} was cut off from {to}"), Some(Part::Heal)),

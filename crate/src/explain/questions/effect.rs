@@ -6,14 +6,14 @@ use crate::explain::laws::Law;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Effect, Op};
 use crate::raft::{LogIndex, Payload, Rule};
-use crate::sim::{Exchange, Handled, Kind, RecordKind, Reply};
+use crate::sim::{ClientOperation, Handled, Kind, RecordKind, Reply};
 
 /// The reason that a write was applied more than once.
-pub(super) fn twice(case: Case<'_>, write: &Exchange) -> Option<Reason> {
+pub(super) fn twice(case: Case<'_>, write: &ClientOperation) -> Option<Reason> {
     let indexes = applied_at(case, write);
     let [first, .., last] = indexes[..] else { return None };
 
-    let Exchange { client, op, .. } = write;
+    let ClientOperation { client, op, .. } = write;
     // The repeat of a compare-and-set usually fails.
     let did = if matches!(**op, Op::CompareAndSet { .. }) { "was applied" } else { "took effect" };
     let times = match indexes.len() {
@@ -35,7 +35,7 @@ pub(super) fn twice(case: Case<'_>, write: &Exchange) -> Option<Reason> {
 }
 
 /// The reason that a get at this index found the repeat of a write, which undid the write before it.
-pub(super) fn read_repeat(case: Case<'_>, get: &Exchange, index: LogIndex) -> Option<Reason> {
+pub(super) fn read_repeat(case: Case<'_>, get: &ClientOperation, index: LogIndex) -> Option<Reason> {
     let is_write = |op: &Op| op.is_write() && op.key() == get.op.key();
     let newest_first = (1..=index.0).rev().map(LogIndex);
     let mut writes = newest_first.filter_map(|index| Some((index, applied(case, index, is_write)?)));
@@ -49,13 +49,13 @@ pub(super) fn read_repeat(case: Case<'_>, get: &Exchange, index: LogIndex) -> Op
 }
 
 /// The reason that this request and another one on its key took effect in reverse order.
-pub(super) fn reversed(case: Case<'_>, own: &Exchange) -> Option<Reason> {
-    let overlaps = |earlier: &Exchange, later: &Exchange| {
+pub(super) fn reversed(case: Case<'_>, own: &ClientOperation) -> Option<Reason> {
+    let overlaps = |earlier: &ClientOperation, later: &ClientOperation| {
         let was_open = matches!(earlier.answer, Some((at, _, Reply::Ok(_))) if later.asked <= at);
         let has_succeeded = matches!(later.answer, Some((_, _, Reply::Ok(_))));
         earlier.asked < later.asked && was_open && has_succeeded
     };
-    let matters = |other: &&Exchange| {
+    let matters = |other: &&ClientOperation| {
         other.op.key() == own.op.key() && other.op != own.op && (overlaps(own, other) || overlaps(other, own))
     };
 
@@ -76,16 +76,16 @@ pub(super) fn reversed(case: Case<'_>, own: &Exchange) -> Option<Reason> {
 }
 
 /// The entry in which an answered request took effect, if there is just one.
-fn only_index(case: Case<'_>, exchange: &Exchange) -> Option<LogIndex> {
-    if !exchange.has_timed_out() {
-        return Some(exchange.entry);
+fn only_index(case: Case<'_>, operation: &ClientOperation) -> Option<LogIndex> {
+    if !operation.has_timed_out() {
+        return Some(operation.entry);
     }
-    let [index] = applied_at(case, exchange)[..] else { return None };
+    let [index] = applied_at(case, operation)[..] else { return None };
     Some(index)
 }
 
 /// The entries in which a write was applied, as far as logs still have them. Empty if that is not certain.
-fn applied_at(case: Case<'_>, write: &Exchange) -> Vec<LogIndex> {
+fn applied_at(case: Case<'_>, write: &ClientOperation) -> Vec<LogIndex> {
     let is_duplicated = case
         .last(|record| {
             matches!(record.kind, RecordKind::Handled { kind: Kind::Request, how: Handled::Duplicated, .. })

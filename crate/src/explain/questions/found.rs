@@ -5,16 +5,16 @@ use crate::explain::evidence::case::Case;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Op, Text};
 use crate::raft::{LogIndex, NodeId, Payload};
-use crate::sim::{Exchange, Reply};
+use crate::sim::{ClientOperation, Reply};
 
 use super::effect::is_done_in_session;
 
 /// A get's result depends on its position in the log, not on who asked first.
-pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<Reason> {
-    let (Op::Get { key }, Some((_, _, Reply::Ok(Some(value))))) = (&*exchange.op, &exchange.answer) else {
+pub(super) fn found(case: Case<'_>, operation: &ClientOperation, by: NodeId) -> Option<Reason> {
+    let (Op::Get { key }, Some((_, _, Reply::Ok(Some(value))))) = (&*operation.op, &operation.answer) else {
         return None;
     };
-    let (log, read_at) = (case.cluster.replica(by)?.log(), exchange.entry);
+    let (log, read_at) = (case.cluster.replica(by)?.log(), operation.entry);
     let write = |index: LogIndex| match &log.entry(index)?.payload {
         Payload::Command(command) => {
             let Command { op, mark } = Command::decode(command).ok()?;

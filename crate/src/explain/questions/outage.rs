@@ -10,7 +10,7 @@ use crate::explain::trouble::lasting;
 use crate::explain::words::{Tense, sentence};
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
 use crate::raft::{Event, Micros, NodeId};
-use crate::sim::{ClientId, Exchange, HostEvent, Incident, RecordKind};
+use crate::sim::{ClientId, ClientOperation, HostEvent, Incident, RecordKind};
 
 use super::{leader, request};
 
@@ -28,13 +28,13 @@ pub(super) fn explain(case: Case<'_>, measured: &Measurement) -> Answer {
     }
 
     // The page asks in the middle of an outage. By then, a short one has lasted only half of the normal wait.
-    let has_waited = |exchange: &Exchange| {
-        exchange.asks_again() && exchange.asked.after(Micros(measured.normal_wait.0 / 2)) <= measured.until
+    let has_waited = |operation: &ClientOperation| {
+        operation.asks_again() && operation.asked.after(Micros(measured.normal_wait.0 / 2)) <= measured.until
     };
-    if let Some((request, exchange)) =
+    if let Some((request, operation)) =
         diagnosis.oldest_requests().filter(|(_, one)| has_waited(one)).min_by_key(|&(request, _)| request)
     {
-        return cause(&diagnosis, request).because(history(case, measured, exchange.asked, measured.until));
+        return cause(&diagnosis, request).because(history(case, measured, operation.asked, measured.until));
     }
 
     let Some(outage) = measured.outages.last() else {
@@ -56,7 +56,7 @@ fn cause(diagnosis: &Diagnosis<'_>, request: usize) -> Answer {
     } else if case.leader().is_none() {
         Answer::of(leader::verdict_for_none(diagnosis))
     } else {
-        let client = case.cluster.clients().history().get(request).map(|exchange| exchange.client);
+        let client = case.cluster.clients().history().get(request).map(|operation| operation.client);
         Answer::of(request::explain(case, client.unwrap_or(ClientId(0)), Some(request)).verdict)
     };
     answer.because(lasting::others(diagnosis))

@@ -9,7 +9,7 @@ use crate::explain::words::{op_of, outcome_text, request_text};
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, Event, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Role, Rule};
 use crate::sim::{
-    Address, Answered, Body, ClientId, Exchange, Kind, Record, RecordKind, Reply, RequestId, Wait,
+    Address, Answered, Body, ClientId, ClientOperation, Kind, Record, RecordKind, Reply, RequestId, Wait,
 };
 
 use super::{entry, leader, replica, served};
@@ -19,51 +19,51 @@ const MAX_STEPS: usize = 12;
 
 pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -> Answer {
     let history = case.cluster.clients().history();
-    let of_client = |index: &usize| history.get(*index).is_some_and(|exchange| exchange.client == client);
+    let of_client = |index: &usize| history.get(*index).is_some_and(|operation| operation.client == client);
     let index = match number {
         Some(number) => Some(number).filter(of_client),
         None => (0..history.len()).rev().find(of_client),
     };
-    let Some(exchange) = index.and_then(|index| history.get(index)) else {
+    let Some(operation) = index.and_then(|index| history.get(index)) else {
         return Answer::of(match number {
             Some(number) => format!("Request {number} did not come from {client}."),
             None => format!("{client} has not sent a request yet."),
         });
     };
 
-    if let Some(given_up) = exchange.given_up() {
-        let verdict = format!("{} {}.", name(exchange), given_up.reason.outcome());
-        return Answer::of(verdict).because([Reason::of(client_faults::consequence(exchange, given_up))]);
+    if let Some(given_up) = operation.given_up() {
+        let verdict = format!("{} {}.", name(operation), given_up.reason.outcome());
+        return Answer::of(verdict).because([Reason::of(client_faults::consequence(operation, given_up))]);
     }
 
-    let route = route(case, exchange);
-    match &exchange.answer {
-        Some((at, by, reply)) => answered(case, exchange, (*at, *by, reply)),
-        None if can_never_commit(case, exchange) => {
-            let Answer { verdict, reasons } = unanswered(case, exchange, route.last().copied());
-            let cause = Diagnosis::of(case.cluster, case.trace).wait_words(exchange);
+    let route = route(case, operation);
+    match &operation.answer {
+        Some((at, by, reply)) => answered(case, operation, (*at, *by, reply)),
+        None if can_never_commit(case, operation) => {
+            let Answer { verdict, reasons } = unanswered(case, operation, route.last().copied());
+            let cause = Diagnosis::of(case.cluster, case.trace).wait_words(operation);
 
-            Answer::of(format!("{} is lost, and can no longer commit.", name(exchange)))
+            Answer::of(format!("{} is lost, and can no longer commit.", name(operation)))
                 .because(cause.and_then(|(_, remedy)| remedy).map(Reason::of))
                 .because([Reason::of(verdict)])
                 .because(reasons)
         }
-        None => with_cause(case, exchange, unanswered(case, exchange, route.last().copied())),
+        None => with_cause(case, operation, unanswered(case, operation, route.last().copied())),
     }
-    .because(route.iter().flat_map(|&number| step(case, exchange, number)))
+    .because(route.iter().flat_map(|&number| step(case, operation, number)))
 }
 
 /// Whether a write is lost, and no log or message has an entry that could carry it out.
 ///
 /// An entry does not name its request, and a snapshot not its entries. So an equal operation or a snapshot leaves
 /// the question open.
-fn can_never_commit(case: Case<'_>, exchange: &Exchange) -> bool {
-    let is_write = !matches!(*exchange.op, Op::Get { .. } | Op::OpenSession { .. });
-    if !is_write || !is_lost_for_good(case.cluster, exchange) {
+fn can_never_commit(case: Case<'_>, operation: &ClientOperation) -> bool {
+    let is_write = !matches!(*operation.op, Op::Get { .. } | Op::OpenSession { .. });
+    if !is_write || !is_lost_for_good(case.cluster, operation) {
         return false;
     }
 
-    let is_its_entry = |entry: &Entry| op_of(entry).is_some_and(|op| op == *exchange.op);
+    let is_its_entry = |entry: &Entry| op_of(entry).is_some_and(|op| op == *operation.op);
     let may_be_in_log = |log: &Log| {
         let is_alive = |index: LogIndex| {
             let may_commit = |entry: &Entry| case.committed_term(index).is_none_or(|term| term == entry.term);
@@ -82,16 +82,16 @@ fn can_never_commit(case: Case<'_>, exchange: &Exchange) -> bool {
 }
 
 /// Puts the cause of a wait before what is known about the request itself.
-fn with_cause(case: Case<'_>, exchange: &Exchange, answer: Answer) -> Answer {
-    let Some((cause, remedy)) = Diagnosis::of(case.cluster, case.trace).wait_words(exchange) else {
+fn with_cause(case: Case<'_>, operation: &ClientOperation, answer: Answer) -> Answer {
+    let Some((cause, remedy)) = Diagnosis::of(case.cluster, case.trace).wait_words(operation) else {
         return answer;
     };
 
-    let Exchange { client, op, .. } = exchange;
-    let verdict = if exchange.last_request().is_none() || matches!(**op, Op::OpenSession { .. }) {
+    let ClientOperation { client, op, .. } = operation;
+    let verdict = if operation.last_request().is_none() || matches!(**op, Op::OpenSession { .. }) {
         format!("{client} is still waiting for its session: {cause}.")
     } else {
-        format!("{} waits: {cause}.", name(exchange))
+        format!("{} waits: {cause}.", name(operation))
     };
     Answer::of(verdict)
         .because(remedy.map(Reason::of))
@@ -104,7 +104,8 @@ pub(super) fn history_index_of(case: Case<'_>, client: ClientId, mut id: Request
     let who = Some(Address::Client(client));
     let history = case.cluster.clients().history();
     for _ in 0..MAX_STEPS {
-        let is_last = |exchange: &Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
+        let is_last =
+            |operation: &ClientOperation| operation.last_request().is_some_and(|(last, _)| last == id);
         if let Some(index) = (0..history.len()).rev().find(|&index| history.get(index).is_some_and(is_last)) {
             return Some(index);
         }
@@ -126,10 +127,10 @@ pub(super) fn history_index_of(case: Case<'_>, client: ClientId, mut id: Request
 
 /// The records of an operation's requests and answers, oldest first. A client's reaction is recorded right
 /// after the answer.
-fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
-    let who = Some(Address::Client(exchange.client));
+fn route(case: Case<'_>, operation: &ClientOperation) -> Vec<usize> {
+    let who = Some(Address::Client(operation.client));
     let mut steps = Vec::new();
-    let mut wanted = exchange.last_request().map(|(id, _)| id);
+    let mut wanted = operation.last_request().map(|(id, _)| id);
     while let Some(id) = wanted.take()
         && steps.len() < MAX_STEPS
     {
@@ -160,14 +161,14 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
 /// A redirect can end an operation for one replica. The request after it is then another one's, which was held back.
 fn is_last_request(case: Case<'_>, id: RequestId) -> bool {
     let mut history = case.cluster.clients().history().iter_from(0);
-    history.any(|exchange| exchange.last_request().is_some_and(|(last, _)| last == id))
+    history.any(|operation| operation.last_request().is_some_and(|(last, _)| last == id))
 }
 
 /// Why a client had to retry.
-fn step(case: Case<'_>, exchange: &Exchange, number: usize) -> Vec<Reason> {
+fn step(case: Case<'_>, operation: &ClientOperation, number: usize) -> Vec<Reason> {
     match case.trace.get(number).map(|record| record.kind) {
         Some(RecordKind::Answered { by, id, how: Answered::Redirect }) => {
-            redirected(case, exchange, (by, id), number)
+            redirected(case, operation, (by, id), number)
         }
         Some(RecordKind::OutOfPatience { .. }) => vec![case.describe(number)],
         _ => Vec::new(),
@@ -177,11 +178,11 @@ fn step(case: Case<'_>, exchange: &Exchange, number: usize) -> Vec<Reason> {
 /// Why a replica redirected a client.
 fn redirected(
     case: Case<'_>,
-    exchange: &Exchange,
+    operation: &ClientOperation,
     (by, id): (NodeId, RequestId),
     number: usize,
 ) -> Vec<Reason> {
-    let client = exchange.client;
+    let client = operation.client;
     let Some(redirect) = case.message_of(number) else { return Vec::new() };
 
     // What counts is whom the replica followed when it answered, not when the answer arrived.
@@ -216,14 +217,14 @@ fn redirected(
         _ => format!("{by} redirected {client} because it was not the leader."),
     };
     let moments = [known, Some(number)].into_iter().flatten().filter_map(|number| case.moment(number));
-    let wrote = gave_way(case, exchange, (by, id), number);
+    let wrote = gave_way(case, operation, (by, id), number);
     wrote.into_iter().chain([Reason::of(text).since(moments)]).collect()
 }
 
 /// The reason that a replica led when it was asked, but its entry was overwritten.
 fn gave_way(
     case: Case<'_>,
-    exchange: &Exchange,
+    operation: &ClientOperation,
     (by, id): (NodeId, RequestId),
     answered: usize,
 ) -> Option<Reason> {
@@ -238,7 +239,7 @@ fn gave_way(
     let has_twin = history.any(|other| {
         let overlaps = other.asked <= case.at(answered)
             && other.answer.as_ref().is_none_or(|(at, ..)| *at >= case.at(asked));
-        overlaps && other.op == exchange.op && !std::ptr::eq(other, exchange)
+        overlaps && other.op == operation.op && !std::ptr::eq(other, operation)
     });
     if has_twin {
         return None;
@@ -249,7 +250,7 @@ fn gave_way(
             if subject == Some(by.into()) =>
         {
             let Payload::Command(command) = &replica.entry_ever(last, term)?.payload else { return None };
-            let is_it = Command::decode(command).is_ok_and(|command| command.op == *exchange.op);
+            let is_it = Command::decode(command).is_ok_and(|command| command.op == *operation.op);
             let is_gone = case.committed_term(last).is_some_and(|committed| committed != term);
             (is_it && is_gone && case.led(by, number) == Some(term)).then_some((number, last, term))
         }
@@ -263,31 +264,35 @@ fn gave_way(
 }
 
 /// "C1's put x=3".
-fn name(Exchange { client, op, .. }: &Exchange) -> String {
+fn name(ClientOperation { client, op, .. }: &ClientOperation) -> String {
     match **op {
         Op::OpenSession { .. } => format!("{client}'s request for a session"),
         _ => format!("{client}'s {}", request_text(op)),
     }
 }
 
-fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeId, &Reply)) -> Answer {
-    let took = Micros(at.0 - exchange.asked.0);
+fn answered(
+    case: Case<'_>,
+    operation: &ClientOperation,
+    (at, by, reply): (Micros, NodeId, &Reply),
+) -> Answer {
+    let took = Micros(at.0 - operation.asked.0);
     let result = match reply {
         // In the middle of a sentence, only quotes show where a value ends.
         Reply::Ok(Some(value)) if !value.is_empty() => format!("\"{value}\""),
-        _ => outcome_text(exchange, case.cluster),
+        _ => outcome_text(operation, case.cluster),
     };
     let answer = Answer::of(format!(
         "{by} answered {}: {result}, at {at} ms, {took} ms after the request.",
-        name(exchange)
+        name(operation)
     ));
     let last = case.any_before(case.trace.len(), |record| {
-        let Some((id, _)) = exchange.last_request() else { return false };
+        let Some((id, _)) = operation.last_request() else { return false };
         record.at == at && matches!(record.kind, RecordKind::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
     });
     let moment = last.and_then(|last| case.moment(last));
     match reply {
-        Reply::Redirect => answer.because(last.into_iter().flat_map(|last| step(case, exchange, last))),
+        Reply::Redirect => answer.because(last.into_iter().flat_map(|last| step(case, operation, last))),
         Reply::SessionExpired => {
             let text = format!(
                 "Its session was no longer open, so {by} could not tell whether it was applied before."
@@ -295,22 +300,22 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
             answer.because([Reason::of(text).by(Rule::ApplyOnce).since(moment)])
         }
         Reply::Ok(_) | Reply::Opened(_) | Reply::Fail => {
-            answer.because(served::reasons(case, exchange, (by, reply), moment))
+            answer.because(served::reasons(case, operation, (by, reply), moment))
         }
     }
 }
 
-fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answer {
-    let Exchange { client, asked, .. } = exchange;
-    let what = name(exchange);
-    let Some((id, to)) = exchange.last_request() else {
+fn unanswered(case: Case<'_>, operation: &ClientOperation, last: Option<usize>) -> Answer {
+    let ClientOperation { client, asked, .. } = operation;
+    let what = name(operation);
+    let Some((id, to)) = operation.last_request() else {
         return Answer::of(format!(
             "{what} has been queued since {asked} ms: {client} is waiting for its session to be \
              opened."
         ))
         .because(opening(case, *client));
     };
-    if exchange.is_held_back() {
+    if operation.is_held_back() {
         return Answer::of(format!(
             "{what} was redirected again and again. {client} holds it back until another of its requests gets through."
         ));
@@ -337,19 +342,19 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     match case.cluster.replica(to).and_then(|replica| replica.waits_for(id)) {
         Some(wait) => waits(case, &what, to, wait),
         None => Answer::of(format!("{to} will not answer the last request for {what}."))
-            .because(last.and_then(|last| lost(case, exchange, to, last))),
+            .because(last.and_then(|last| lost(case, operation, to, last))),
     }
-    .because([asks_again(case, exchange, id)])
+    .because([asks_again(case, operation, id)])
 }
 
 /// The operation that opens a client's session.
 fn opening(case: Case<'_>, client: ClientId) -> Vec<Reason> {
     let history = case.cluster.clients().history();
     let opens = |index: &usize| {
-        history.get(*index).is_some_and(|exchange| {
-            exchange.client == client
-                && exchange.answer.is_none()
-                && matches!(*exchange.op, Op::OpenSession { .. })
+        history.get(*index).is_some_and(|operation| {
+            operation.client == client
+                && operation.answer.is_none()
+                && matches!(*operation.op, Op::OpenSession { .. })
         })
     };
     let Some(index) = (0..history.len()).rev().find(opens) else { return Vec::new() };
@@ -431,8 +436,8 @@ fn unheard(case: Case<'_>, at: NodeId) -> Option<Reason> {
 }
 
 /// How a request or its answer was lost without the client noticing.
-fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option<Reason> {
-    let message = Some(exchange.last_message());
+fn lost(case: Case<'_>, operation: &ClientOperation, to: NodeId, asked: usize) -> Option<Reason> {
+    let message = Some(operation.last_message());
     let first = (asked..case.trace.len())
         .filter_map(|number| Some((number, case.trace.get(number)?)))
         .find(|(_, record)| record.message == message && !matches!(record.kind, RecordKind::Handled { .. }));
@@ -441,7 +446,7 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
     }
 
     // The request arrived, so either its answer was lost or the replica forgot it.
-    let (id, _) = exchange.last_request()?;
+    let (id, _) = operation.last_request()?;
     let lost_answer = case.first_between(case.since(asked), |record| {
         matches!(record.kind, RecordKind::Ended { kind: Kind::Answer, .. })
             && case.cluster.past_messages().of(record).is_some_and(|message| message.answers == Some(id))
@@ -478,11 +483,11 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
     Some(Reason { text, ..description })
 }
 
-fn asks_again(case: Case<'_>, exchange: &Exchange, id: RequestId) -> Reason {
-    let client = exchange.client;
+fn asks_again(case: Case<'_>, operation: &ClientOperation, id: RequestId) -> Reason {
+    let client = operation.client;
     Reason::of(match case.cluster.clients().asks_again_at(id) {
         Some(at) => format!("{client} retries at {at} ms if no answer comes."),
-        None if exchange.asks_again() => {
+        None if operation.asks_again() => {
             format!("{client} sends each request once and follows redirects.")
         }
         None => format!("{client} does not retry elsewhere: the request was for this replica only."),

@@ -6,7 +6,7 @@ use crate::explain::laws::Law;
 use crate::explain::words::request_text;
 use crate::kv::{Effect, Op, Text};
 use crate::raft::{Assurance, Event, LogIndex, NodeId, Rule};
-use crate::sim::{Exchange, Record, RecordKind, Reply};
+use crate::sim::{ClientOperation, Record, RecordKind, Reply};
 
 use super::effect;
 use super::found::found;
@@ -25,20 +25,20 @@ struct Read {
 /// Explains an answer from a replica's store. `arrival` is when it reached the client, if it answers the last request.
 pub(super) fn reasons(
     case: Case<'_>,
-    exchange: &Exchange,
+    operation: &ClientOperation,
     (by, reply): (NodeId, &Reply),
     arrival: Option<Moment>,
 ) -> Vec<Reason> {
     let mut reasons =
-        Vec::from_iter(effect::twice(case, exchange).or_else(|| effect::reversed(case, exchange)));
+        Vec::from_iter(effect::twice(case, operation).or_else(|| effect::reversed(case, operation)));
     let mut read = None;
-    let index = exchange.entry;
+    let index = operation.entry;
 
     if index == LogIndex::ZERO {
-        read = find_read(case, exchange, by, arrival.is_some());
+        read = find_read(case, operation, by, arrival.is_some());
         reasons.push(without_log(by, read.as_ref()).since(arrival));
         reasons.extend(read.as_ref().and_then(|read| replaced_before(case, by, read.served)));
-    } else if is_repeated(case, exchange, by) {
+    } else if is_repeated(case, operation, by) {
         let text =
             format!("Entry {index} repeated an earlier command, so {by} gave the answer that it had saved.");
         reasons.push(Reason::of(text).by(Rule::ApplyOnce).since(arrival));
@@ -48,10 +48,10 @@ pub(super) fn reasons(
             "It went through the log: {by} appended it as entry {index}, and applied it once that was committed."
         );
         reasons.push(Reason::of(text).since(arrival));
-        reasons.extend(found(case, exchange, by));
+        reasons.extend(found(case, operation, by));
     }
 
-    match (&*exchange.op, reply) {
+    match (&*operation.op, reply) {
         (Op::CompareAndSet { key, expect, .. }, Reply::Fail) if expect.as_str().is_empty() => {
             reasons.push(Reason::of(format!("It expected that {key} was not set, but {key} had a value.")));
         }
@@ -60,10 +60,10 @@ pub(super) fn reasons(
         }
         (Op::Get { .. }, Reply::Ok(Some(value))) => {
             let read_at = read.as_ref().map_or(index, |read| read.index);
-            match effect::read_repeat(case, exchange, read_at) {
+            match effect::read_repeat(case, operation, read_at) {
                 // The replica was up to date, and yet an old value came back.
                 Some(repeat) => reasons.insert(0, repeat),
-                None => reasons.push(freshness(case, exchange, (by, value), read.as_ref())),
+                None => reasons.push(freshness(case, operation, (by, value), read.as_ref())),
             }
         }
         (
@@ -80,18 +80,18 @@ pub(super) fn reasons(
 }
 
 /// Whether the session had already executed the command (§8).
-fn is_repeated(case: Case<'_>, exchange: &Exchange, by: NodeId) -> bool {
+fn is_repeated(case: Case<'_>, operation: &ClientOperation, by: NodeId) -> bool {
     let repeats = |record: &Record| {
         record.subject == Some(by.into())
-            && record.at == exchange.timing().answer_sent
-            && matches!(record.kind, RecordKind::InSession { effect: Effect::Repeated(..), index } if index == exchange.entry)
+            && record.at == operation.timing().answer_sent
+            && matches!(record.kind, RecordKind::InSession { effect: Effect::Repeated(..), index } if index == operation.entry)
     };
     case.last(repeats).is_some()
 }
 
 /// Finds a get in the trace, whose reads do not name their requests.
-fn find_read(case: Case<'_>, exchange: &Exchange, by: NodeId, is_last_request: bool) -> Option<Read> {
-    let timing = exchange.timing();
+fn find_read(case: Case<'_>, operation: &ClientOperation, by: NodeId, is_last_request: bool) -> Option<Read> {
+    let timing = operation.timing();
     let newest_first = case.trace.rare(case.since(0)).rev();
 
     let mut candidates = Vec::new();
@@ -103,7 +103,7 @@ fn find_read(case: Case<'_>, exchange: &Exchange, by: NodeId, is_last_request: b
 
         let accepted = case.last_before(served, event_of(by, |event| *event == Event::ReadAsked { read }))?;
         let candidate = Read { accepted, served, index, assurance: sure };
-        if is_last_request && case.trace.get(accepted)?.message == Some(exchange.last_message()) {
+        if is_last_request && case.trace.get(accepted)?.message == Some(operation.last_message()) {
             return Some(candidate);
         }
         if case.at(accepted) >= timing.arrived {
@@ -139,7 +139,12 @@ fn replaced_before(case: Case<'_>, by: NodeId, served: usize) -> Option<Reason> 
 }
 
 /// Whether a get's value was stale.
-fn freshness(case: Case<'_>, get: &Exchange, (by, value): (NodeId, &Text), read: Option<&Read>) -> Reason {
+fn freshness(
+    case: Case<'_>,
+    get: &ClientOperation,
+    (by, value): (NodeId, &Text),
+    read: Option<&Read>,
+) -> Reason {
     let missed = read.and_then(|read| missed_entries(case, by, read));
 
     // Indexes prove something only while all replicas commit the same entries.
@@ -176,7 +181,7 @@ fn missed_entries(case: Case<'_>, by: NodeId, read: &Read) -> Option<Reason> {
 }
 
 /// A write that began after all writes of this value had ended, and that succeeded before the get began.
-fn overwritten(case: Case<'_>, get: &Exchange, value: &Text) -> Option<Reason> {
+fn overwritten(case: Case<'_>, get: &ClientOperation, value: &Text) -> Option<Reason> {
     let history = case.cluster.clients().history();
     let of_key = || {
         history
@@ -195,7 +200,7 @@ fn overwritten(case: Case<'_>, get: &Exchange, value: &Text) -> Option<Reason> {
         let has_succeeded = matches!(other.answer, Some((at, _, Reply::Ok(_))) if at < get.asked);
         written(&other.op).is_some() && Some(other.asked) > written_by && has_succeeded
     });
-    let Exchange { client, op, .. } = newer.last()?;
+    let ClientOperation { client, op, .. } = newer.last()?;
     let op = request_text(op);
     Some(Reason::of(format!(
         "The value was stale: {client}'s {op} had succeeded before {} asked.",

@@ -331,7 +331,7 @@ fn a_request_that_is_answered_later_is_never_reported_as_lost() {
     let end = after(1_500, BUSY_DISK);
     let history = end.0.cluster().clients().history();
     assert_eq!(history.len(), 2);
-    assert!((0..2).all(|index| history.get(index).is_some_and(|exchange| exchange.answer.is_some())));
+    assert!((0..2).all(|index| history.get(index).is_some_and(|operation| operation.answer.is_some())));
     assert_eq!(given_up, [""; 0]);
 }
 

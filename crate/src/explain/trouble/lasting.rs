@@ -207,9 +207,9 @@ pub(crate) fn others(diagnosis: &Diagnosis<'_>) -> Vec<Reason> {
     let case = diagnosis.case;
     let mut notes = Vec::new();
     if let Some(leader) = diagnosis.leader.filter(|_| !diagnosis.cause.is_lasting()) {
-        for (_, exchange) in diagnosis.oldest_requests() {
-            if exchange.asked.after(diagnosis.long_wait()) < case.cluster.now() {
-                notes.extend(diagnosis.wait_words(exchange).and_then(|(_, remedy)| remedy));
+        for (_, operation) in diagnosis.oldest_requests() {
+            if operation.asked.after(diagnosis.long_wait()) < case.cluster.now() {
+                notes.extend(diagnosis.wait_words(operation).and_then(|(_, remedy)| remedy));
             }
         }
         notes.extend(backlog::cause(case, leader));

@@ -9,7 +9,7 @@ use crate::explain::lost_requests::is_lost;
 use crate::explain::words::Tense;
 use crate::kv::Op;
 use crate::raft::{Micros, Node, NodeId, NodeSet, Role};
-use crate::sim::{self, Body, ClientId, Exchange, Reply};
+use crate::sim::{self, Body, ClientId, ClientOperation, Reply};
 
 use super::backlog;
 use super::cause::CauseKind::*;
@@ -21,25 +21,25 @@ use super::waiting::is_delayed_now;
 
 impl<'a> Diagnosis<'a> {
     /// Why a request waits, unless it is simply on its way.
-    pub(crate) fn wait(&self, exchange: &Exchange) -> Option<Wait> {
-        if !exchange.is_awaited() || is_delayed_now(self.case.cluster, exchange) {
+    pub(crate) fn wait(&self, operation: &ClientOperation) -> Option<Wait> {
+        if !operation.is_awaited() || is_delayed_now(self.case.cluster, operation) {
             return None;
         }
 
         let (case, cluster) = (self.case, self.case.cluster);
-        let Some((id, to)) = exchange.last_request() else {
+        let Some((id, to)) = operation.last_request() else {
             // It is queued until its client has a session.
             return (self.leader.is_none() || self.cause.is_lasting())
                 .then_some((WaitKind::Cluster, NodeId(0)));
         };
-        let is_overdue = exchange.asked.after(self.timeout().0) < cluster.now();
+        let is_overdue = operation.asked.after(self.timeout().0) < cluster.now();
 
         let reply = cluster.transport().in_flight().find_map(|envelope| match &envelope.body {
             Body::Answer { id: answered, reply, .. } if *answered == id => Some(reply),
             _ => None,
         });
         // A get may need no majority, for example under a lease.
-        let is_new_get = matches!(*exchange.op, Op::Get { .. }) && !is_overdue;
+        let is_new_get = matches!(*operation.op, Op::Get { .. }) && !is_overdue;
         if is_new_get || reply.is_some_and(|reply| !matches!(reply, Reply::Redirect)) {
             return None;
         }
@@ -51,8 +51,9 @@ impl<'a> Diagnosis<'a> {
             return Some((WaitKind::Cluster, to));
         }
         let leader = self.leader.map(Node::id);
-        let is_cut_off =
-            |leader: &NodeId| cluster.transport().network.separates(exchange.client.into(), (*leader).into());
+        let is_cut_off = |leader: &NodeId| {
+            cluster.transport().network.separates(operation.client.into(), (*leader).into())
+        };
         if let Some(leader) = leader.filter(is_cut_off) {
             return Some((WaitKind::CutOff, leader));
         }
@@ -67,12 +68,12 @@ impl<'a> Diagnosis<'a> {
         let is_out_of_reach = !self.links.reached_from(leader).contains(to) && reply.is_none();
         let has_entry = matches!(cluster.replica(to)?.waits_for(id), Some(sim::Wait::Entry { .. }));
         let kind = if is_overdue && !will_retry && is_out_of_reach {
-            if is_lost(cluster, exchange) { WaitKind::Lost } else { WaitKind::NoRetry }
+            if is_lost(cluster, operation) { WaitKind::Lost } else { WaitKind::NoRetry }
         } else if self.cause.is_lasting() && (is_overdue || is_at_leader && self.cause.kind == SlowDisks) {
             WaitKind::Cluster
         } else if is_overdue && will_retry && !(to == leader && is_held) {
             WaitKind::Retry
-        } else if is_overdue && !will_retry && is_lost(cluster, exchange) {
+        } else if is_overdue && !will_retry && is_lost(cluster, operation) {
             WaitKind::Lost
         } else if is_overdue && !will_retry && has_entry && !is_at_leader {
             return Some((WaitKind::FormerLeader, to));
@@ -83,14 +84,14 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// Each client's oldest request since its last answered one, by its place in the history.
-    pub(crate) fn oldest_requests(&self) -> impl Iterator<Item = (usize, &'a Exchange)> {
+    pub(crate) fn oldest_requests(&self) -> impl Iterator<Item = (usize, &'a ClientOperation)> {
         let clients = self.case.cluster.clients();
         (0..clients.count() as u8).filter_map(move |client| {
             let inbox = clients.inbox(ClientId(client))?;
             let open = inbox.open();
             let index = *open.get(open.partition_point(|&index| Some(index) <= inbox.last()))?;
-            let exchange = clients.history().get(index)?;
-            (!is_delayed_now(self.case.cluster, exchange)).then_some((index, exchange))
+            let operation = clients.history().get(index)?;
+            (!is_delayed_now(self.case.cluster, operation)).then_some((index, operation))
         })
     }
 
@@ -212,9 +213,9 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// Why a request waits, in words that can follow a colon, and what ends that.
-    pub(crate) fn wait_words(&self, exchange: &Exchange) -> Option<(String, Option<String>)> {
-        let (kind, id) = self.wait(exchange)?;
-        let (client, cluster) = (exchange.client, self.case.cluster);
+    pub(crate) fn wait_words(&self, operation: &ClientOperation) -> Option<(String, Option<String>)> {
+        let (kind, id) = self.wait(operation)?;
+        let (client, cluster) = (operation.client, self.case.cluster);
 
         let clause = match kind {
             WaitKind::Cluster if self.cause.is_lasting() => {
@@ -229,7 +230,7 @@ impl<'a> Diagnosis<'a> {
             WaitKind::NoMajority => format!("{id} holds it, but has no majority"),
             WaitKind::Retry => format!("{id} leads, but {client} has yet to get through to it"),
             // The request's own answer says where it was lost, or what its entry waits for.
-            WaitKind::Lost if self.links.reached_from(id).contains(exchange.last_request()?.1) => {
+            WaitKind::Lost if self.links.reached_from(id).contains(operation.last_request()?.1) => {
                 return None;
             }
             WaitKind::FormerLeader => return None,
@@ -245,8 +246,8 @@ impl<'a> Diagnosis<'a> {
         };
 
         let never_retries = cluster.clients().retry() == Micros::ZERO;
-        let (_, asked) = exchange.last_request()?;
-        if !exchange.asks_again() {
+        let (_, asked) = operation.last_request()?;
+        if !operation.asks_again() {
             let other = self.leader.map(Node::id).filter(|&leader| leader != asked);
             let remedy = other.map(|leader| {
                 format!("{client}'s request goes only to {asked}. A new request can succeed at {leader}, which leads now.")

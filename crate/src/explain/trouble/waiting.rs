@@ -3,7 +3,7 @@
 
 use crate::explain::lost_requests::{in_flight, is_lost};
 use crate::raft::{Log, LogIndex, Micros, NodeId, NodeSet};
-use crate::sim::{Body, ClientId, Cluster, Exchange, Inbox, Wait};
+use crate::sim::{Body, ClientId, ClientOperation, Cluster, Inbox, Wait};
 
 use super::diagnosis::Diagnosis;
 
@@ -39,26 +39,26 @@ impl Waiting {
         let cluster = diagnosis.case.cluster;
         let history = cluster.clients().history();
         let newest = history.len().checked_sub(1).and_then(|last| history.get(last));
-        let oldest = diagnosis.oldest_requests().map(|(_, exchange)| exchange);
+        let oldest = diagnosis.oldest_requests().map(|(_, operation)| operation);
 
         let mut waiting = Self::default();
-        for exchange in oldest.chain(newest).filter(|exchange| exchange.is_awaited()) {
-            waiting.add(cluster, exchange);
+        for operation in oldest.chain(newest).filter(|operation| operation.is_awaited()) {
+            waiting.add(cluster, operation);
         }
 
         waiting.is_all_lost = waiting.lost.is_some() && are_all_lost(cluster);
         waiting
     }
 
-    fn add(&mut self, cluster: &Cluster, exchange: &Exchange) {
-        let (client, clients) = (exchange.client, cluster.clients());
+    fn add(&mut self, cluster: &Cluster, operation: &ClientOperation) {
+        let (client, clients) = (operation.client, cluster.clients());
         let is_separated = |id: &NodeId| cluster.transport().network.separates(client.into(), (*id).into());
         let everyone = cluster.blueprint().roster.replicas;
         self.cut_off = self.cut_off.with(everyone.iter().filter(is_separated).collect());
 
         // A client always retries to open its session.
-        let Some((request, to)) = exchange.last_request() else { return };
-        if clients.asks_again_at(request).is_some() || exchange.is_held_back() {
+        let Some((request, to)) = operation.last_request() else { return };
+        if clients.asks_again_at(request).is_some() || operation.is_held_back() {
             return;
         }
 
@@ -84,7 +84,7 @@ impl Waiting {
             self.held.push((client, entry));
         }
         // A follower redirects the client.
-        if let Some(leader) = node.leader().filter(|&leader| leader != to && exchange.asks_again()) {
+        if let Some(leader) = node.leader().filter(|&leader| leader != to && operation.asks_again()) {
             self.redirects.push(Some(leader));
         }
     }
@@ -129,18 +129,18 @@ fn receivers(leaders: &[Option<NodeId>], up: NodeSet) -> NodeSet {
 }
 
 /// Whether a request is on its way, and slow because of a fault.
-pub(super) fn is_delayed_now(cluster: &Cluster, exchange: &Exchange) -> bool {
-    exchange.is_delayed() && !exchange.has_timed_out() && !is_lost(cluster, exchange)
+pub(super) fn is_delayed_now(cluster: &Cluster, operation: &ClientOperation) -> bool {
+    operation.is_delayed() && !operation.has_timed_out() && !is_lost(cluster, operation)
 }
 
 /// Whether no waiting request of any client can be answered.
 fn are_all_lost(cluster: &Cluster) -> bool {
     let clients = cluster.clients();
-    let is_retried = |exchange: &Exchange| {
-        exchange.last_request().is_some_and(|(request, _)| clients.asks_again_at(request).is_some())
+    let is_retried = |operation: &ClientOperation| {
+        operation.last_request().is_some_and(|(request, _)| clients.asks_again_at(request).is_some())
     };
 
     let inboxes = (0..clients.count() as u8).filter_map(|client| clients.inbox(ClientId(client)));
     let mut open = inboxes.flat_map(Inbox::open).filter_map(|&index| clients.history().get(index));
-    open.all(|exchange| !is_retried(exchange) && is_lost(cluster, exchange))
+    open.all(|operation| !is_retried(operation) && is_lost(cluster, operation))
 }

@@ -2,7 +2,7 @@
 
 use crate::explain::words::{outcome_text, request_text};
 use crate::raft::{AppendRefusal, ChangeRefusal, Event, Node, NodeId, Pace, Role, VoteRefusal};
-use crate::sim::{Address, Cluster, Exchange, Record, RecordKind, Replica, Reply, Topic, Trace, Wait};
+use crate::sim::{Address, ClientOperation, Cluster, Record, RecordKind, Replica, Reply, Topic, Trace, Wait};
 
 use super::EventView;
 use super::link_changes::link_changes;
@@ -31,17 +31,17 @@ impl Caption {
         let record = self.record.and_then(|number| trace.get(number));
 
         if let Some(request) = self.request
-            && let Some(exchange) = cluster.clients().history().get(request.index)
+            && let Some(operation) = cluster.clients().history().get(request.index)
         {
-            let answered = exchange.answer.as_ref().map(|&(at, ..)| at);
+            let answered = operation.answer.as_ref().map(|&(at, ..)| at);
             let is_newest = self.record < Some(request.record) || record.map(|record| record.at) < answered;
             if is_newest {
                 return Some(EventView {
                     number: request.record,
-                    at: answered.unwrap_or(exchange.asked).0 as f64,
-                    subject: exchange.client.to_string(),
+                    at: answered.unwrap_or(operation.asked).0 as f64,
+                    subject: operation.client.to_string(),
                     kind: Topic::Client,
-                    text: progress_of(exchange, cluster),
+                    text: progress_of(operation, cluster),
                     rule: None,
                     section: None,
                     reason: None,
@@ -70,22 +70,22 @@ impl Caption {
 }
 
 /// How far a request has come.
-fn progress_of(exchange: &Exchange, cluster: &Cluster) -> String {
-    let Exchange { client, entry, .. } = exchange;
-    let op = request_text(&exchange.op);
-    if let Some(given_up) = exchange.given_up() {
+fn progress_of(operation: &ClientOperation, cluster: &Cluster) -> String {
+    let ClientOperation { client, entry, .. } = operation;
+    let op = request_text(&operation.op);
+    if let Some(given_up) = operation.given_up() {
         return format!("{client}'s {op} {}", given_up.reason.outcome());
     }
-    if let Some((_, by, reply)) = &exchange.answer {
+    if let Some((_, by, reply)) = &operation.answer {
         return match reply {
             Reply::Ok(_) if entry.0 > 0 => {
                 format!("{client}'s {op} is done: {by} applied it as entry {entry}")
             }
-            _ => format!("{by} has answered {client}'s {op}: {}", outcome_text(exchange, cluster)),
+            _ => format!("{by} has answered {client}'s {op}: {}", outcome_text(operation, cluster)),
         };
     }
 
-    let Some((id, to)) = exchange.last_request() else {
+    let Some((id, to)) = operation.last_request() else {
         return format!("{client}'s {op} waits for a session");
     };
     match cluster.replica(to).and_then(|replica| replica.waits_for(id)) {

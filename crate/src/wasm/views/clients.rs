@@ -5,7 +5,7 @@ use tsify::Tsify;
 
 use crate::explain::words::{outcome_text, request_text};
 use crate::kv::Op;
-use crate::sim::{ClientId, Exchange};
+use crate::sim::{ClientId, ClientOperation};
 use crate::wasm::measurement::has_load;
 use crate::wasm::simulation::Moment;
 
@@ -32,20 +32,20 @@ pub struct RequestRowView {
 }
 
 impl RequestRowView {
-    fn new(number: usize, exchange: &Exchange, moment: &Moment) -> Self {
-        let reply = exchange.answer.as_ref().map(|(_, _, reply)| reply);
-        let stale = reply.and_then(|reply| stale(exchange, reply, moment));
+    fn new(number: usize, operation: &ClientOperation, moment: &Moment) -> Self {
+        let reply = operation.answer.as_ref().map(|(_, _, reply)| reply);
+        let stale = reply.and_then(|reply| stale(operation, reply, moment));
 
-        let to = match &exchange.answer {
+        let to = match &operation.answer {
             Some((_, by, _)) if stale.is_some() => Some(*by),
-            _ if exchange.asks_again() => None,
-            _ => exchange.last_request().map(|(_, to)| to),
+            _ if operation.asks_again() => None,
+            _ => operation.last_request().map(|(_, to)| to),
         };
         Self {
             number: number as f64,
-            op: request_text(&exchange.op),
-            outcome: outcome_name(exchange),
-            result: outcome_text(exchange, &moment.cluster),
+            op: request_text(&operation.op),
+            outcome: outcome_name(operation),
+            result: outcome_text(operation, &moment.cluster),
             to: to.map(|to| to.0.into()),
             stale,
         }
@@ -107,7 +107,7 @@ fn recent_rows(client: ClientId, moment: &Moment) -> Vec<RequestRowView> {
         newest_first.filter(|(_, one)| one.client == client && !matches!(*one.op, Op::OpenSession { .. }));
 
     let mut rows: Vec<_> =
-        own.take(MAX_ROWS).map(|(index, exchange)| RequestRowView::new(index, exchange, moment)).collect();
+        own.take(MAX_ROWS).map(|(index, operation)| RequestRowView::new(index, operation, moment)).collect();
     rows.reverse();
     rows
 }

@@ -6,7 +6,7 @@ use tsify::Tsify;
 use crate::explain::Law;
 use crate::kv::Command;
 use crate::raft::{Log, LogIndex, Payload};
-use crate::sim::{Cluster, Exchange};
+use crate::sim::{ClientOperation, Cluster};
 
 /// How many of the latest requests, and of the entries before an entry, a frame searches.
 const MAX_SEARCHED: usize = 128;
@@ -21,7 +21,7 @@ pub enum RetryKind {
 
 /// Whether one of the latest requests was retried. Otherwise no entry needs a closer look.
 pub(super) fn has_retries(cluster: &Cluster) -> bool {
-    latest_requests(cluster).any(Exchange::has_timed_out)
+    latest_requests(cluster).any(ClientOperation::has_timed_out)
 }
 
 impl RetryKind {
@@ -39,8 +39,8 @@ impl RetryKind {
 
     #[inline(never)]
     fn of(command: &Command, log: &Log, index: LogIndex, cluster: &Cluster) -> Option<Self> {
-        let requests = || latest_requests(cluster).filter(|exchange| *exchange.op == command.op);
-        let first_retried = requests().position(Exchange::has_timed_out)?;
+        let requests = || latest_requests(cluster).filter(|operation| *operation.op == command.op);
+        let first_retried = requests().position(ClientOperation::has_timed_out)?;
 
         let id_of = |command: &Command| command.mark.map(|mark| (mark.session, mark.sequence));
         let earlier_copies = (index.0.saturating_sub(MAX_SEARCHED as u64)..index.0)
@@ -61,7 +61,7 @@ impl RetryKind {
     }
 }
 
-fn latest_requests(cluster: &Cluster) -> impl Iterator<Item = &Exchange> {
+fn latest_requests(cluster: &Cluster) -> impl Iterator<Item = &ClientOperation> {
     let history = cluster.clients().history();
     history.iter_from(history.len().saturating_sub(MAX_SEARCHED))
 }

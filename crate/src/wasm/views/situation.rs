@@ -12,7 +12,7 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
-use crate::sim::{Address, Body, Cluster, Exchange, Record, RecordKind, Reply, Trace, Wait};
+use crate::sim::{Address, Body, ClientOperation, Cluster, Record, RecordKind, Reply, Trace, Wait};
 use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
@@ -245,12 +245,13 @@ impl WaitView {
     fn new(diagnosis: &Diagnosis<'_>, cluster: &Cluster) -> Option<Self> {
         let history = cluster.clients().history();
         let newest = history.len().checked_sub(1).and_then(|last| Some((last, history.get(last)?)));
-        let is_old =
-            |(_, exchange): &(usize, &Exchange)| exchange.asked.after(diagnosis.long_wait()) < cluster.now();
+        let is_old = |(_, operation): &(usize, &ClientOperation)| {
+            operation.asked.after(diagnosis.long_wait()) < cluster.now()
+        };
 
-        newest.into_iter().chain(diagnosis.oldest_requests().filter(is_old)).find_map(|(number, exchange)| {
-            let (kind, replica) = diagnosis.wait(exchange)?;
-            let opens_session = matches!(*exchange.op, Op::OpenSession { .. });
+        newest.into_iter().chain(diagnosis.oldest_requests().filter(is_old)).find_map(|(number, operation)| {
+            let (kind, replica) = diagnosis.wait(operation)?;
+            let opens_session = matches!(*operation.op, Op::OpenSession { .. });
 
             // While an attempt is on its way, its timer only says what happens if that attempt fails too.
             let is_in_flight = |request| {
@@ -265,7 +266,7 @@ impl WaitView {
                 matches!(wait, Some(Wait::OtherLeader)) && diagnosis.links.running.contains(to)
             };
 
-            let idle = exchange.last_request().filter(|&(id, to)| !is_in_flight(id) && !is_deferred(id, to));
+            let idle = operation.last_request().filter(|&(id, to)| !is_in_flight(id) && !is_deferred(id, to));
             let retry = idle.and_then(|(id, _)| cluster.clients().asks_again_at(id));
             let retry_at = retry.map(|at| at.0 as f64);
             Some(Self { number, opens_session, kind, replica: replica.0.into(), retry_at })
@@ -293,11 +294,11 @@ fn commit_answered(leader: &Node, cluster: &Cluster) -> Option<f64> {
 
 fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
     // A client learns the entry from its answer, which may still be in flight.
-    let entry_of = |exchange: &Exchange| {
-        if exchange.answer.is_some() {
-            return Some(exchange.entry).filter(|&entry| entry > LogIndex::ZERO);
+    let entry_of = |operation: &ClientOperation| {
+        if operation.answer.is_some() {
+            return Some(operation.entry).filter(|&entry| entry > LogIndex::ZERO);
         }
-        let (request, _) = exchange.last_request()?;
+        let (request, _) = operation.last_request()?;
         cluster.transport().in_flight().take(MAX_MESSAGES).find_map(|envelope| match envelope.body {
             Body::Answer { id, entry, .. } if id == request => entry,
             _ => None,
@@ -307,11 +308,11 @@ fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
     let index = leader.commit_index();
     let history = cluster.clients().history();
     let mut requests = history.iter_from(history.len().saturating_sub(MAX_REQUESTS));
-    let earlier = requests.find(|exchange| entry_of(exchange) == Some(index))?;
-    let later = requests.find(|exchange| {
+    let earlier = requests.find(|operation| entry_of(operation) == Some(index))?;
+    let later = requests.find(|operation| {
         let conflicts =
-            exchange.op.key() == earlier.op.key() && (exchange.op.is_write() || earlier.op.is_write());
-        conflicts && entry_of(exchange).is_some_and(|entry| entry < index)
+            operation.op.key() == earlier.op.key() && (operation.op.is_write() || earlier.op.is_write());
+        conflicts && entry_of(operation).is_some_and(|entry| entry < index)
     })?;
 
     // No order allows a request to take effect twice.
@@ -340,18 +341,18 @@ impl RestartView {
 impl RequestView {
     fn newest(cluster: &Cluster) -> Option<Self> {
         let clients = cluster.clients();
-        let exchange = clients.history().get(clients.history().len().checked_sub(1)?)?;
+        let operation = clients.history().get(clients.history().len().checked_sub(1)?)?;
 
         let mut view = Self::default();
-        if let Op::Get { key } = &*exchange.op {
+        if let Op::Get { key } = &*operation.op {
             view.reads = Some(key.as_str().into());
         }
-        let Some((request, to)) = exchange.last_request().filter(|_| exchange.is_awaited()) else {
+        let Some((request, to)) = operation.last_request().filter(|_| operation.is_awaited()) else {
             return Some(view);
         };
 
         view.to = Some(to.0.into());
-        view.message = number(exchange.last_message().0);
+        view.message = number(operation.last_message().0);
         view.is_held = cluster.replica(to)?.waits_for(request).is_some();
         for envelope in cluster.transport().in_flight() {
             if let Body::Answer { id, reply, .. } = &envelope.body
@@ -364,19 +365,20 @@ impl RequestView {
             }
         }
 
-        let is_separated =
-            |leader: &Node| cluster.transport().network.separates(exchange.client.into(), leader.id().into());
+        let is_separated = |leader: &Node| {
+            cluster.transport().network.separates(operation.client.into(), leader.id().into())
+        };
         view.is_cut_off = cluster.newest_leader().is_some_and(is_separated);
-        let due = exchange.asked.after(cluster.blueprint().settings.election_timeout_least);
-        view.is_overdue = due < cluster.now() && !exchange.is_delayed();
+        let due = operation.asked.after(cluster.blueprint().settings.election_timeout_least);
+        view.is_overdue = due < cluster.now() && !operation.is_delayed();
         view.will_retry = clients.asks_again_at(request).is_some();
 
-        if exchange.has_timed_out() {
+        if operation.has_timed_out() {
             view.has_retried = true;
             view.is_in_no_log = !cluster
                 .replicas()
                 .iter()
-                .any(|replica| may_hold(replica.log(), replica.log().last_index(), &exchange.op));
+                .any(|replica| may_hold(replica.log(), replica.log().last_index(), &operation.op));
             view.applies_once = Law::AppliedOnce.holds(cluster);
         }
         Some(view)

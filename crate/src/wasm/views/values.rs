@@ -6,7 +6,7 @@ use tsify::Tsify;
 use crate::explain::words::{label, reply_text, request_text};
 use crate::kv::{Op, Text};
 use crate::raft::{Micros, Node, NodeId, Role};
-use crate::sim::{Address, Body, ClientId, Cluster, Envelope, Exchange, Replica, Reply};
+use crate::sim::{Address, Body, ClientId, ClientOperation, Cluster, Envelope, Replica, Reply};
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Moment;
 
@@ -29,10 +29,10 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
         keys.len() == MAX_KEYS
     };
     for index in (history.len().saturating_sub(LOOK_BACK)..history.len()).rev() {
-        let Some(exchange) = history.get(index) else { continue };
-        let Some(key) = exchange.op.key() else { continue };
+        let Some(operation) = history.get(index) else { continue };
+        let Some(key) = operation.op.key() else { continue };
         let is_stored = || cluster.replicas().iter().any(|replica| !replica.store().get(key).is_empty());
-        if (done_at(exchange).is_some() || is_stored()) && add(key) {
+        if (done_at(operation).is_some() || is_stored()) && add(key) {
             break;
         }
     }
@@ -45,8 +45,8 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
 }
 
 /// When the client learned that its operation succeeded.
-const fn done_at(exchange: &Exchange) -> Option<Micros> {
-    match exchange.answer {
+const fn done_at(operation: &ClientOperation) -> Option<Micros> {
+    match operation.answer {
         Some((at, _, Reply::Ok(_))) => Some(at),
         _ => None,
     }
@@ -60,19 +60,19 @@ pub struct MissedView {
 }
 
 impl MissedView {
-    fn new(write: &Exchange) -> Option<Self> {
+    fn new(write: &ClientOperation) -> Option<Self> {
         let key = write.op.key()?;
         Some(Self { key: label(key), value: label(written(write, key)?) })
     }
 }
 
 /// The value that an operation gives to `key`, if it writes that key.
-fn written<'a>(exchange: &'a Exchange, key: &Text) -> Option<&'a str> {
-    if exchange.op.key() != Some(key) {
+fn written<'a>(operation: &'a ClientOperation, key: &Text) -> Option<&'a str> {
+    if operation.op.key() != Some(key) {
         return None;
     }
 
-    match &*exchange.op {
+    match &*operation.op {
         Op::Put { value, .. } | Op::CompareAndSet { value, .. } => Some(value),
         Op::Delete { .. } => Some(""),
         Op::Get { .. } | Op::OpenSession { .. } | Op::Call { .. } => None,
@@ -82,16 +82,21 @@ fn written<'a>(exchange: &'a Exchange, key: &Text) -> Option<&'a str> {
 /// The write that proves `value` outdated at `time`: it was acknowledged before then, and it began after every write
 /// of `value` had finished. A write that was not acknowledged may take effect at any time, so it proves nothing.
 #[inline(never)]
-fn missed_write<'a>(cluster: &'a Cluster, key: &Text, value: &str, time: Micros) -> Option<&'a Exchange> {
+fn missed_write<'a>(
+    cluster: &'a Cluster,
+    key: &Text,
+    value: &str,
+    time: Micros,
+) -> Option<&'a ClientOperation> {
     let mut latest = None;
     let mut value_written = None;
-    for exchange in cluster.clients().history().iter_from(0) {
-        let Some(new) = written(exchange, key) else { continue };
-        let done = done_at(exchange).unwrap_or(Micros::NEVER);
+    for operation in cluster.clients().history().iter_from(0) {
+        let Some(new) = written(operation, key) else { continue };
+        let done = done_at(operation).unwrap_or(Micros::NEVER);
         if new == value {
             value_written = value_written.max(Some(done));
         } else if done < time {
-            latest = Some(exchange);
+            latest = Some(operation);
         }
     }
     latest.filter(|write| value_written.is_none_or(|done| done < write.asked))
@@ -99,7 +104,7 @@ fn missed_write<'a>(cluster: &'a Cluster, key: &Text, value: &str, time: Micros)
 
 /// The write that a get has missed. Searching the history takes long, and only a run that has violated an invariant
 /// can have such a get.
-pub(super) fn stale(get: &Exchange, reply: &Reply, moment: &Moment) -> Option<MissedView> {
+pub(super) fn stale(get: &ClientOperation, reply: &Reply, moment: &Moment) -> Option<MissedView> {
     moment.checker.violation()?;
     let (Op::Get { key }, Reply::Ok(value)) = (&*get.op, reply) else { return None };
     MissedView::new(missed_write(&moment.cluster, key, value.as_deref().unwrap_or_default(), get.asked)?)
@@ -182,14 +187,14 @@ fn stale_answer(replica: &Replica, moment: &Moment) -> Option<MissedView> {
 }
 
 /// The open operation that a message answers, and the answer.
-fn answered_by<'a>(envelope: &'a Envelope, cluster: &'a Cluster) -> Option<(&'a Exchange, &'a Reply)> {
+fn answered_by<'a>(envelope: &'a Envelope, cluster: &'a Cluster) -> Option<(&'a ClientOperation, &'a Reply)> {
     let (Body::Answer { id, reply, .. }, Address::Client(client)) = (&envelope.body, envelope.to) else {
         return None;
     };
     for &index in cluster.clients().inbox(client)?.open() {
-        let exchange = cluster.clients().history().get(index)?;
-        if exchange.last_request().is_some_and(|(request, _)| request == *id) {
-            return Some((exchange, reply));
+        let operation = cluster.clients().history().get(index)?;
+        if operation.last_request().is_some_and(|(request, _)| request == *id) {
+            return Some((operation, reply));
         }
     }
     None
@@ -207,9 +212,9 @@ impl LabelView {
         let text = if let Body::Request { op, .. } = &envelope.body {
             request_text(op)
         } else {
-            let (exchange, reply) = answered_by(envelope, &moment.cluster)?;
-            let text = answer_label(&exchange.op, reply, envelope);
-            if stale(exchange, reply, moment).is_some() { format!("stale: {text}") } else { text }
+            let (operation, reply) = answered_by(envelope, &moment.cluster)?;
+            let text = answer_label(&operation.op, reply, envelope);
+            if stale(operation, reply, moment).is_some() { format!("stale: {text}") } else { text }
         };
         Some(Self { id: number(envelope.id.0), text })
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raft_playground::explain::Question;
 use raft_playground::kv::{Effect, Op};
 use raft_playground::raft::{Assurance, Event, LogIndex, NodeId, Rule};
-use raft_playground::sim::{Answered, Body, ClientId, Exchange, RecordKind, Reply, RequestId};
+use raft_playground::sim::{Answered, Body, ClientId, ClientOperation, RecordKind, Reply, RequestId};
 
 use super::{Claim, Said};
 use crate::witness::Sent;
@@ -42,11 +42,11 @@ pub(super) const CLAIMS: &[Claim] = &[
     (
         "(entry #) was sent before *(entry #), but took effect after it. The two requests overlapped, so either",
         |said, found| {
-            let exchange = |index| {
+            let operation = |index| {
                 let op = author(said, index)?;
-                said.cluster.clients().history().iter_from(0).find(|exchange| Rc::ptr_eq(&exchange.op, op))
+                said.cluster.clients().history().iter_from(0).find(|operation| Rc::ptr_eq(&operation.op, op))
             };
-            let (earlier, later) = (exchange(found.numbers[0])?, exchange(found.numbers[1])?);
+            let (earlier, later) = (operation(found.numbers[0])?, operation(found.numbers[1])?);
             let overlap = earlier.asked < later.asked && later.asked <= earlier.answer.as_ref()?.0;
             Some(overlap && found.numbers[0] > found.numbers[1] && earlier.op.key() == later.op.key())
         },
@@ -128,9 +128,9 @@ pub(super) const CLAIMS: &[Claim] = &[
             )
         };
 
-        let mut waiting = exchanges(said).filter(|exchange| exchange.answer.is_none());
-        Some(waiting.all(|exchange| {
-            exchange.last_request().is_some_and(|(request, to)| {
+        let mut waiting = operations(said).filter(|operation| operation.answer.is_none());
+        Some(waiting.all(|operation| {
+            operation.last_request().is_some_and(|(request, to)| {
                 let is_held = said
                     .cluster
                     .replica(to)
@@ -141,19 +141,20 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("C#'s request may get no answer, because C# does not retry it", |said, found| {
         let clients = said.cluster.clients();
-        let mut own = exchanges(said).filter(|exchange| u64::from(exchange.client.0) + 1 == found.numbers[0]);
-        Some(own.any(|exchange| {
+        let mut own =
+            operations(said).filter(|operation| u64::from(operation.client.0) + 1 == found.numbers[0]);
+        Some(own.any(|operation| {
             let is_retried =
-                exchange.last_request().is_none_or(|(request, _)| clients.asks_again_at(request).is_some());
-            exchange.answer.is_none() && !is_retried
+                operation.last_request().is_none_or(|(request, _)| clients.asks_again_at(request).is_some());
+            operation.answer.is_none() && !is_retried
         }))
     }),
     ("A new request can succeed at $, which leads now", |said, found| Some(said.is_leader(found.ids[0]))),
     ("is lost, and can no longer commit", |said, _| {
         let clients = said.cluster.clients();
-        let mut named = exchanges(said).filter(|one| one.answer.is_none() && names_op(said.text, &one.op));
-        Some(named.any(|exchange| {
-            exchange.last_request().is_some_and(|(request, to)| {
+        let mut named = operations(said).filter(|one| one.answer.is_none() && names_op(said.text, &one.op));
+        Some(named.any(|operation| {
+            operation.last_request().is_some_and(|(request, to)| {
                 let is_held =
                     said.cluster.replica(to).is_some_and(|one| one.unanswered().any(|id| id == request));
                 !is_held && clients.asks_again_at(request).is_none()
@@ -306,7 +307,7 @@ fn had_arrived(said: &Said<'_>, to: NodeId, step: usize) -> bool {
     arrived.any(|sent| is_own(said, sent))
 }
 
-fn exchanges<'a>(said: &'a Said<'_>) -> impl Iterator<Item = &'a Exchange> {
+fn operations<'a>(said: &'a Said<'_>) -> impl Iterator<Item = &'a ClientOperation> {
     let history = said.cluster.clients().history();
     (0..history.len()).filter_map(|index| history.get(index))
 }

@@ -18,8 +18,9 @@ pub struct GivenUp {
 impl Clients {
     /// Whether this is an open request of a program. Other requests wait for a session, so that must be opened.
     pub(in crate::sim) fn can_give_up(&self, index: usize) -> bool {
-        let exchange = self.history.get(index);
-        exchange.is_some_and(|exchange| exchange.is_open() && !matches!(*exchange.op, Op::OpenSession { .. }))
+        let operation = self.history.get(index);
+        operation
+            .is_some_and(|operation| operation.is_open() && !matches!(*operation.op, Op::OpenSession { .. }))
     }
 
     /// Stops sending an operation, unless it is only late. A copy that is in flight may still take effect.
@@ -29,19 +30,19 @@ impl Clients {
         given_up: GivenUp,
         context: &mut ClientContext<'_>,
     ) {
-        let Some(exchange) = self.history.get_mut(index) else { return };
-        let client = exchange.client;
+        let Some(operation) = self.history.get_mut(index) else { return };
+        let client = operation.client;
 
         // If the program of a late write crashes, the write is still late.
-        exchange.given_up.get_or_insert_with(|| Box::new(given_up));
+        operation.given_up.get_or_insert_with(|| Box::new(given_up));
         self.inboxes[client.index()].remove(index);
         if given_up.reason == GiveUpReason::Late {
             return;
         }
-        exchange.is_stopped = true;
+        operation.is_stopped = true;
 
         // If the session forgot the command now, the store would skip a copy that is in flight.
-        if let Some(&command_id) = exchange.command_id.as_deref() {
+        if let Some(&command_id) = operation.command_id.as_deref() {
             self.sessions[client.index()].send_once(command_id, context.now);
         }
 
@@ -52,8 +53,8 @@ impl Clients {
 
     /// Moves the next retry of an operation whose message was delayed.
     pub(in crate::sim) fn postpone(&mut self, index: usize, by: Micros) {
-        let Some(exchange) = self.history.get_mut(index) else { return };
-        exchange.is_delayed = true;
-        self.retry_timers.postpone(exchange.last.id, by);
+        let Some(operation) = self.history.get_mut(index) else { return };
+        operation.is_delayed = true;
+        self.retry_timers.postpone(operation.last.id, by);
     }
 }

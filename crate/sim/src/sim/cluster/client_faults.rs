@@ -45,7 +45,7 @@ impl Cluster {
 
         // A client that asks again is alive: its test has started another program, or uses the client itself.
         let is_over = |fault: &ProgramFault| {
-            let has_asked_since = newest.is_some_and(|exchange| exchange.asked > fault.from);
+            let has_asked_since = newest.is_some_and(|operation| operation.asked > fault.from);
             fault.until <= self.now || fault.event == ProgramEvent::Dies && has_asked_since
         };
         self.program_faults().rfind(|fault| fault.client == client && !is_over(fault))
