@@ -213,7 +213,7 @@ mod tests {
     use proptest::prelude::*;
 
     use crate::json::{Item, Json};
-    use crate::scenario::{Cast, read_timed};
+    use crate::scenario::{ClusterSize, read_timed};
 
     use super::*;
 
@@ -221,7 +221,8 @@ mod tests {
     fn refusal(permits: &Permits, actions: &[String]) -> Option<Refusal> {
         let timed = |action: &String| {
             let json = Json::parse(&format!(r#"{{ "at_ms": 1, {action} }}"#)).expect("it is JSON");
-            read_timed(Item::root(&json, "action"), Cast { replicas: 4, clients: 1 }).expect("it is right")
+            read_timed(Item::root(&json, "action"), ClusterSize { replicas: 4, clients: 1 })
+                .expect("it is right")
         };
         let budget = Budget { actions: 9, time: Micros(1_000) };
         permits.refuse(&actions.iter().map(timed).collect::<Vec<_>>(), budget)

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::json::derived::prose;
 use crate::json::{BadInput, Item, Json, Object, Unit, written};
 use crate::raft::{Micros, Rule};
-use crate::scenario::{Cast, election_timeout, heartbeat, read_timed, rule};
+use crate::scenario::{ClusterSize, election_timeout, heartbeat, read_timed, rule};
 use crate::sim::Timed;
 
 use super::engine::engine;
@@ -140,14 +140,14 @@ impl Work {
             Task::Tune(_) => Self::Settings(settings(object.need("settings")?)?),
             task => {
                 let scenario = task.scenario();
-                let cast = scenario.cast();
+                let size = scenario.cluster_size();
                 let until = match task {
                     // A shrunk run ends when the original run does.
                     Task::Shrink(schedule) => schedule.budget.time,
                     _ => object.need("until_ms")?.time(Unit::MS, Micros::ZERO, LATEST)?,
                 };
                 Self::Actions {
-                    actions: actions(&mut object, cast)?,
+                    actions: actions(&mut object, size)?,
                     until,
                     rule: object.read("rule", rule)?,
                 }
@@ -156,13 +156,13 @@ impl Work {
     }
 }
 
-fn actions(object: &mut Object<'_>, cast: Cast) -> Result<Vec<Timed>, BadInput> {
+fn actions(object: &mut Object<'_>, size: ClusterSize) -> Result<Vec<Timed>, BadInput> {
     let list = object.need("actions")?;
     let items = list.items()?;
     if items.len() > MAX_ACTIONS {
         return Err(list.complaint(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
     }
-    let actions: Vec<Timed> = items.map(|item| read_timed(item, cast)).collect::<Result<_, _>>()?;
+    let actions: Vec<Timed> = items.map(|item| read_timed(item, size)).collect::<Result<_, _>>()?;
     Ok(crate::scenario::in_order(actions))
 }
 

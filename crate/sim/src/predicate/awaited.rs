@@ -3,7 +3,7 @@
 
 use crate::json::BadInput;
 use crate::raft::Micros;
-use crate::scenario::Cast;
+use crate::scenario::ClusterSize;
 use crate::sim::{Cluster, Replica};
 
 use super::{Expression, Predicate, Sight};
@@ -13,14 +13,14 @@ use super::{Expression, Predicate, Sight};
 pub struct Awaited(Predicate);
 
 impl Awaited {
-    /// Parses it for a cluster with this cast.
+    /// Parses it for a cluster of this size.
     ///
     /// # Errors
     /// What is wrong at which column.
-    pub fn parse(text: &str, cast: Cast) -> Result<Self, BadInput> {
+    pub fn parse(text: &str, size: ClusterSize) -> Result<Self, BadInput> {
         // This refuses `ever` and `never`, which a predicate allows. A test's cluster keeps no record of its past.
-        Expression::parse(text, cast)?;
-        Predicate::parse(text, cast).map(Self)
+        Expression::parse(text, size)?;
+        Predicate::parse(text, size).map(Self)
     }
 
     /// Whether it holds after the last event.

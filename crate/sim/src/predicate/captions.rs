@@ -2,7 +2,7 @@
 
 use crate::json::BadInput;
 use crate::raft::Micros;
-use crate::scenario::Cast;
+use crate::scenario::ClusterSize;
 use crate::sim::{Caption, Cue, Scenario};
 
 use super::{Predicate, Sight};
@@ -28,10 +28,10 @@ impl Captions {
     /// # Errors
     /// What is wrong with one of its predicates, and where.
     pub fn of(scenario: &Scenario) -> Result<Self, BadInput> {
-        let cast = scenario.cast();
+        let size = scenario.cluster_size();
         let cue = |(nth, caption): (usize, &Caption)| match &caption.cue {
             Cue::At(at) => Ok(Moment::At(*at)),
-            Cue::When(text) => predicate(text, cast, &format!("captions[{nth}].when")).map(Moment::When),
+            Cue::When(text) => predicate(text, size, &format!("captions[{nth}].when")).map(Moment::When),
         };
         let cues = scenario.captions.iter().enumerate().map(cue).collect::<Result<_, _>>()?;
         Ok(Self { cues, come: 0 })
@@ -65,11 +65,11 @@ impl Captions {
 pub fn check_scenario(scenario: &Scenario) -> Result<(), BadInput> {
     Captions::of(scenario)?;
     let shows = scenario.shows.as_deref();
-    shows.map_or(Ok(()), |text| predicate(text, scenario.cast(), "shows").map(drop))
+    shows.map_or(Ok(()), |text| predicate(text, scenario.cluster_size(), "shows").map(drop))
 }
 
-fn predicate(text: &str, cast: Cast, key: &str) -> Result<Predicate, BadInput> {
-    Predicate::parse_stable(text, cast)
+fn predicate(text: &str, size: ClusterSize, key: &str) -> Result<Predicate, BadInput> {
+    Predicate::parse_stable(text, size)
         .map_err(|bad| BadInput::new(format!("scenario.{key}"), format!("{}: {}", bad.place, bad.message)))
 }
 

@@ -4,7 +4,7 @@ use crate::check::Invariant;
 use crate::json::BadInput;
 use crate::kv::Text;
 use crate::raft::{NodeId, Role, Rule};
-use crate::scenario::Cast;
+use crate::scenario::ClusterSize;
 use crate::sim::Address;
 
 use super::expression::{Expr, Lasting, Order, Quantifier};
@@ -33,18 +33,18 @@ pub(super) struct Sentence {
     pub looks_back: Option<usize>,
 }
 
-/// Parses a whole expression for a cluster with this cast.
-pub(super) fn read(text: &str, cast: Cast, stable: bool) -> Result<Sentence, BadInput> {
-    let mut parser = Parser { stable, ..Parser::new(tokens(text)?, cast) };
+/// Parses a whole expression for a cluster of this size.
+pub(super) fn read(text: &str, size: ClusterSize, stable: bool) -> Result<Sentence, BadInput> {
+    let mut parser = Parser { stable, ..Parser::new(tokens(text)?, size) };
     let (root, kind) = parser.sentence(None)?;
     parser.expect_end()?;
     Ok(Sentence { root, kind, memory: parser.memory, looks_back: parser.looks_back })
 }
 
 /// What the parser expected at the end of a text. Empty if there is an earlier error.
-pub(super) fn wanted_behind(text: &str, cast: Cast) -> Vec<Suggestion> {
+pub(super) fn wanted_behind(text: &str, size: ClusterSize) -> Vec<Suggestion> {
     let Ok(tokens) = tokens(text) else { return Vec::new() };
-    let mut parser = Parser::new(tokens, cast);
+    let mut parser = Parser::new(tokens, size);
     // The text is unfinished, so parsing usually fails. Only the expectations collected on the way matter.
     _ = parser.sentence(None);
     if parser.at_end() { parser.wanted } else { Vec::new() }
@@ -67,12 +67,12 @@ pub(super) struct Parser {
 }
 
 impl Parser {
-    fn new(tokens: Vec<Token>, cast: Cast) -> Self {
+    fn new(tokens: Vec<Token>, size: ClusterSize) -> Self {
         Self {
             tokens,
             at: 0,
-            replicas: cast.replicas.into(),
-            clients: cast.clients.into(),
+            replicas: size.replicas.into(),
+            clients: size.clients.into(),
             names: Vec::new(),
             depth: 0,
             stable: false,

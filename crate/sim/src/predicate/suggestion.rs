@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::check::Invariant;
 use crate::raft::{NodeId, Rule};
-use crate::scenario::Cast;
+use crate::scenario::ClusterSize;
 use crate::sim::ClientId;
 
 use super::expression::{Lasting, Order, Quantifier};
@@ -33,8 +33,8 @@ pub struct SuggestionsView {
 }
 
 impl SuggestionsView {
-    pub fn new(text: &str, cast: Cast) -> Self {
-        let (begun, words) = suggestions(text, cast);
+    pub fn new(text: &str, size: ClusterSize) -> Self {
+        let (begun, words) = suggestions(text, size);
         Self { begun, words }
     }
 }
@@ -45,13 +45,13 @@ impl Suggestion {
     }
 }
 
-/// The completions at the end of `text`, for a cluster with this cast. Also returns how many characters of a
+/// The completions at the end of `text`, for a cluster of this size. Also returns how many characters of a
 /// partly typed word they replace.
 #[must_use]
-pub fn suggestions(text: &str, cast: Cast) -> (usize, Vec<Suggestion>) {
+pub fn suggestions(text: &str, size: ClusterSize) -> (usize, Vec<Suggestion>) {
     let before = text.trim_end_matches(is_word);
     let begun = text[before.len()..].to_ascii_lowercase();
-    let mut found = wanted_behind(before, cast);
+    let mut found = wanted_behind(before, size);
     found.retain(|one| one.word.to_ascii_lowercase().starts_with(&begun) && one.word != text[before.len()..]);
     (begun.len(), found)
 }

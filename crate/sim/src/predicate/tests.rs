@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use crate::check::{Checker, Invariant};
 use crate::raft::Rule;
-use crate::scenario::{Cast, Scenario};
+use crate::scenario::{ClusterSize, Scenario};
 use crate::sim::{ClientId, Cluster, Record, Run, Watcher};
 
 use super::expression::{Expr, Lasting, Order, Quantifier};
@@ -13,8 +13,8 @@ use super::value::{Kind, Value};
 use super::wording::Quote;
 use super::{Expression, Predicate, Sight, suggestions};
 
-/// The default cast.
-const CAST: Cast = Cast { replicas: 5, clients: 2 };
+/// The default cluster size.
+const CAST: ClusterSize = ClusterSize { replicas: 5, clients: 2 };
 
 /// Five replicas, of which S1 wins the first election, and C1 puts x=3.
 const PUT: &str = r#"{ "replicas": 5, "clients": 1, "seed": 7, "network": { "latency_ms": [20, 20] }, "end_ms": 400,
@@ -83,10 +83,10 @@ fn descriptions(scenario: &str, sought: &str) -> Vec<String> {
 
 /// The value of an expression at the end of a scenario's run.
 fn worth(scenario: &str, expression: &str) -> String {
-    let cast = Scenario::read(scenario).expect("the scenario is right").cast();
+    let size = Scenario::read(scenario).expect("the scenario is right").cluster_size();
     let run = run(scenario, &[]);
     let sight = Sight { cluster: run.cluster(), checker: &run.watcher.checker, records: &[] };
-    Expression::parse(expression, cast).expect(expression).value(&sight).to_string()
+    Expression::parse(expression, size).expect(expression).value(&sight).to_string()
 }
 
 fn refused(text: &str) -> String {

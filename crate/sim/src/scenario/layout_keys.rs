@@ -2,7 +2,7 @@
 
 use crate::raft::Micros;
 
-use super::limits::{self, Cast};
+use super::limits::{self, ClusterSize};
 use super::{Address, Layout, LinkSettings, Region, Site};
 use crate::json::{BadInput, Item, Object, Record, list, millis, plain, shown, written};
 
@@ -15,27 +15,27 @@ const KEYS: [&str; 3] = ["regions", "links", "election_timeout_ms_of"];
 /// Reads the layout's keys of an object. Adds a warning if it had to choose someone's region.
 pub(super) fn read(
     object: &mut Object<'_>,
-    cast: Cast,
+    size: ClusterSize,
     warnings: &mut Vec<String>,
 ) -> Result<Layout, BadInput> {
     let [regions, links, timeouts] = KEYS.map(|key| object.get(key));
     let mut layout = Layout::default();
 
     if let Some(item) = regions {
-        read_regions(item, cast, &mut layout)?;
-        warnings.extend(place_unlisted(&mut layout, cast));
+        read_regions(item, size, &mut layout)?;
+        warnings.extend(place_unlisted(&mut layout, size));
     }
     if let Some(item) = links {
-        read_links(item, cast, &mut layout)?;
+        read_links(item, size, &mut layout)?;
     }
     if let Some(item) = timeouts {
-        read_timeouts(item, cast, &mut layout)?;
+        read_timeouts(item, size, &mut layout)?;
     }
     Ok(layout)
 }
 
 #[inline(never)]
-fn read_regions(item: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
+fn read_regions(item: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
     for (name, members) in item.object()?.pairs() {
         let name = region_name(name, item)?;
         if layout.region_names().any(|other| other == name) {
@@ -47,7 +47,7 @@ fn read_regions(item: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), B
 
         let mut region = Region { name, members: Vec::new(), is_isolated: false };
         for listed in members.items()? {
-            let member = member(listed, cast)?;
+            let member = member(listed, size)?;
             if layout.region_of(member).is_some() || region.members.contains(&member) {
                 return Err(listed.complaint(format!("{member} is listed twice")));
             }
@@ -61,9 +61,9 @@ fn read_regions(item: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), B
 /// Puts each unlisted replica into the region with the fewest replicas, and each unlisted client into the first one.
 /// Outside all regions, they would be close to everyone at once. Returns a warning that says who went where.
 #[inline(never)]
-fn place_unlisted(layout: &mut Layout, cast: Cast) -> Option<String> {
+fn place_unlisted(layout: &mut Layout, size: ClusterSize) -> Option<String> {
     let mut placed = Vec::new();
-    for member in cast.members() {
+    for member in size.members() {
         if layout.region_of(member).is_some() {
             continue;
         }
@@ -85,10 +85,10 @@ fn place_unlisted(layout: &mut Layout, cast: Cast) -> Option<String> {
 }
 
 #[inline(never)]
-fn read_links(links: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
+fn read_links(links: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
     for item in links.items()? {
         let mut object = item.object()?;
-        let link = link(&mut object, cast)?;
+        let link = link(&mut object, size)?;
         object.finish()?;
 
         for end in &link.between {
@@ -103,10 +103,10 @@ fn read_links(links: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), Ba
     Ok(())
 }
 
-pub(super) fn link(object: &mut Object<'_>, cast: Cast) -> Result<LinkSettings, BadInput> {
+pub(super) fn link(object: &mut Object<'_>, size: ClusterSize) -> Result<LinkSettings, BadInput> {
     let ends = object.need("between")?;
     let [one, other] = ends.exactly("a list of two regions, replicas or clients")?;
-    let between = [site(one, cast)?, site(other, cast)?];
+    let between = [site(one, size)?, site(other, size)?];
     if between[0] == between[1] && between[0].region().is_none() {
         return Err(ends.refused("two different ends"));
     }
@@ -116,9 +116,9 @@ pub(super) fn link(object: &mut Object<'_>, cast: Cast) -> Result<LinkSettings, 
 }
 
 #[inline(never)]
-fn read_timeouts(timeouts: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
+fn read_timeouts(timeouts: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
     for (name, range) in timeouts.object()?.pairs() {
-        let site = refuse_client(site_named(name, timeouts, cast)?, timeouts)?;
+        let site = refuse_client(site_named(name, timeouts, size)?, timeouts)?;
         check_site(&site, layout, timeouts)?;
         if layout.timeouts.iter().any(|(other, _)| *other == site) {
             return Err(timeouts.complaint(format!("{site} is listed twice")));
@@ -151,28 +151,28 @@ pub(super) fn region(item: Item<'_>) -> Result<String, BadInput> {
 }
 
 /// A replica or a client.
-pub(super) fn member(item: Item<'_>, cast: Cast) -> Result<Address, BadInput> {
+pub(super) fn member(item: Item<'_>, size: ClusterSize) -> Result<Address, BadInput> {
     if item.word().is_some_and(|name| name.starts_with('C')) {
-        cast.client(item).map(Address::from)
+        size.client(item).map(Address::from)
     } else {
-        cast.replica(item).map(Address::from)
+        size.replica(item).map(Address::from)
     }
 }
 
-fn site(item: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
-    site_named(item.text(usize::MAX)?, item, cast)
+fn site(item: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
+    site_named(item.text(usize::MAX)?, item, size)
 }
 
-fn site_named(name: &str, place: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
+fn site_named(name: &str, place: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
     match Address::named(name) {
         None => region_name(name, place).map(Site::Region),
-        Some(member) if cast.members().any(|known| known == member) => Ok(Site::Member(member)),
+        Some(member) if size.members().any(|known| known == member) => Ok(Site::Member(member)),
         Some(member) => Err(place.complaint(format!("this cluster has no {member}"))),
     }
 }
 
-pub(super) fn region_or_replica(item: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
-    refuse_client(site(item, cast)?, item)
+pub(super) fn region_or_replica(item: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
+    refuse_client(site(item, size)?, item)
 }
 
 fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {

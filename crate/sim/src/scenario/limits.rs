@@ -34,7 +34,7 @@ pub fn replicas(item: Item<'_>) -> Result<u8, BadInput> {
 pub(super) fn voters(item: Item<'_>, replicas: u8) -> Result<NodeSet, BadInput> {
     let voters = match item.whole(1, replicas.into()) {
         Ok(count) => NodeSet::first(count as u8),
-        Err(_) if item.items().is_ok() => Cast { replicas, clients: 0 }.set(item)?,
+        Err(_) if item.items().is_ok() => ClusterSize { replicas, clients: 0 }.set(item)?,
         Err(_) => NodeSet::default(),
     };
     if voters.is_empty() {
@@ -104,14 +104,14 @@ pub(super) fn sync_or_as_all(item: Item<'_>) -> Result<Option<Micros>, BadInput>
 /// Reads per-replica write times such as `{ "S3": 40 }`, sorted by replica.
 pub(super) fn sync_of<Time>(
     disk: &mut Object<'_>,
-    cast: Cast,
+    size: ClusterSize,
     sync: impl Fn(Item<'_>) -> Result<Time, BadInput>,
 ) -> Result<Vec<(NodeId, Time)>, BadInput> {
     let Some(own) = disk.object("sync_ms_of")? else { return Ok(Vec::new()) };
     let mut disks = Vec::new();
     for (name, item) in own.pairs() {
-        let Some(id) = cast.replica_named(name) else {
-            return Err(nobody(item, &shown(&name), "replica", 'S', cast.replicas));
+        let Some(id) = size.replica_named(name) else {
+            return Err(nobody(item, &shown(&name), "replica", 'S', size.replicas));
         };
         if disks.iter().any(|&(other, _)| other == id) {
             return Err(item.complaint(format!("{id} is listed twice")));
@@ -164,16 +164,16 @@ pub fn rule(item: Item<'_>) -> Result<Rule, BadInput> {
     })
 }
 
-/// The replicas and clients of a run, which its actions may name.
+/// How many replicas and clients a run has. Its actions may name only those.
 #[derive(Clone, Copy)]
-pub struct Cast {
+pub struct ClusterSize {
     /// How many replicas.
     pub replicas: u8,
     /// How many clients.
     pub clients: u8,
 }
 
-impl Cast {
+impl ClusterSize {
     /// All replicas, and then all clients.
     pub(crate) fn members(self) -> impl Iterator<Item = Address> {
         let replicas = (0..self.replicas).map(|id| NodeId(id).into());

@@ -40,7 +40,7 @@ fn every_bundled_schedule_has_valid_advice() {
         let Task::Schedule(schedule) = &exercise.task else { continue };
 
         for (predicate, _) in situations::of(&exercise.id).iter().chain(situations::dead_ends(&exercise.id)) {
-            let parsed = Predicate::parse(predicate, schedule.scenario.cast());
+            let parsed = Predicate::parse(predicate, schedule.scenario.cluster_size());
             assert!(parsed.is_ok(), "{folder}: {predicate}: {parsed:?}");
         }
 

@@ -6,7 +6,7 @@ use crate::explain::answer::Question;
 use crate::json::derived::checked;
 use crate::json::{BadInput, GREATEST_INTEGER, Item, Json};
 use crate::raft::LogIndex;
-use crate::scenario::Cast;
+use crate::scenario::ClusterSize;
 use crate::sim::MessageId;
 
 /// A [`Question`] as the page writes it, with names for replicas and clients.
@@ -54,8 +54,8 @@ impl Question {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(text: &str, replicas: u8, clients: u8) -> Result<Self, BadInput> {
-        let cast = Cast { replicas, clients };
-        let node = |name: Json, place| cast.replica(Item::root(&name, place));
+        let size = ClusterSize { replicas, clients };
+        let node = |name: Json, place| size.replica(Item::root(&name, place));
         let replica_named = |name| node(name, "question.replica");
         Ok(match Item::root(&Json::parse(text)?, "question").tagged("about")? {
             Written::Entry { replica, index } => {
@@ -69,7 +69,7 @@ impl Question {
             Written::Outage {} => Self::Outage,
             Written::Election { replica } => Self::Election { replica: replica_named(replica)? },
             Written::Request { client, number } => {
-                Self::Request { client: cast.client(Item::root(&client, "question.client"))?, number }
+                Self::Request { client: size.client(Item::root(&client, "question.client"))?, number }
             }
             Written::Replica { replica } => Self::Replica { replica: replica_named(replica)? },
             Written::Message { message } => Self::Message { message: MessageId(message) },

@@ -2,7 +2,7 @@
 
 use crate::json::{BadInput, GREATEST_INTEGER, Item, Object, Unit};
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet};
-use crate::scenario::limits::{self, Cast, LATEST};
+use crate::scenario::limits::{self, ClusterSize, LATEST};
 use crate::scenario::{
     self, Address, ClientId, FaultTarget, GiveUpReason, Link, MessageId, ProgramEvent, Rate, layout_keys,
 };
@@ -29,24 +29,24 @@ pub(super) trait Argument {
 pub(super) trait Read {
     type Value;
 
-    fn read(item: Item<'_>, cast: Cast) -> Result<Self::Value, BadInput>;
+    fn read(item: Item<'_>, size: ClusterSize) -> Result<Self::Value, BadInput>;
 }
 
 /// The keys of an action that is being read.
 pub(super) struct Keys<'o, 'a> {
     pub object: &'o mut Object<'a>,
-    pub cast: Cast,
+    pub size: ClusterSize,
 }
 
 impl Keys<'_, '_> {
     #[inline(never)]
     pub fn need<A: Read>(&mut self, key: &'static str) -> Result<A::Value, BadInput> {
-        A::read(self.object.need(key)?, self.cast)
+        A::read(self.object.need(key)?, self.size)
     }
 
     #[inline(never)]
     pub fn optional<A: Read>(&mut self, key: &'static str) -> Result<Option<A::Value>, BadInput> {
-        self.object.get(key).map(|item| A::read(item, self.cast)).transpose()
+        self.object.get(key).map(|item| A::read(item, self.size)).transpose()
     }
 }
 
@@ -76,9 +76,9 @@ macro_rules! arguments {
             $(impl Read for $name {
                 type Value = $type;
 
-                fn read(item: Item<'_>, cast: Cast) -> Result<$type, BadInput> {
-                    let read: fn(Item<'_>, Cast) -> Result<$type, BadInput> = $read;
-                    read(item, cast)
+                fn read(item: Item<'_>, size: ClusterSize) -> Result<$type, BadInput> {
+                    let read: fn(Item<'_>, ClusterSize) -> Result<$type, BadInput> = $read;
+                    read(item, size)
                 }
             })?
         )+
@@ -94,10 +94,10 @@ macro_rules! arguments {
 
 arguments! {
     Replica(names_replicas): "string", r##""$ref": "#/$defs/replica""##, r#""S1""#
-        => NodeId = |item, cast| cast.replica(item);
+        => NodeId = |item, size| size.replica(item);
 
     Replicas(names_replicas): "string[]", r##""$ref": "#/$defs/replicas""##, r#"["S1"]"#
-        => NodeSet = |item, cast| cast.set(item);
+        => NodeSet = |item, size| size.set(item);
 
     /// The groups of a partition.
     Groups(names_replicas): "string[][]",
@@ -111,7 +111,7 @@ arguments! {
         => Vec<Link> = links;
 
     Client: "string", r#""type": "string", "pattern": "^C[0-9]{1,2}$""#, r#""C1""#
-        => ClientId = |item, cast| cast.client(item);
+        => ClientId = |item, size| size.client(item);
 
     /// A replica, or "leader".
     Target(names_replicas): "string",
@@ -216,13 +216,13 @@ arguments! {
     WorkloadChanges: "Partial<WorkloadSettings>", r##""$ref": "#/$defs/tuning/workload""##, r#"{ "rate": 4 }"#;
 }
 
-fn groups(item: Item<'_>, cast: Cast) -> Result<Vec<Vec<NodeId>>, BadInput> {
+fn groups(item: Item<'_>, size: ClusterSize) -> Result<Vec<Vec<NodeId>>, BadInput> {
     let mut placed = 0_u32;
     let mut groups = Vec::new();
     for list in item.items()? {
         let mut group = Vec::new();
         for member in list.items()? {
-            let id = cast.replica(member)?;
+            let id = size.replica(member)?;
             if placed >> id.0 & 1 == 1 {
                 return Err(member.complaint(format!("{id} is listed twice")));
             }
@@ -241,11 +241,11 @@ fn groups(item: Item<'_>, cast: Cast) -> Result<Vec<Vec<NodeId>>, BadInput> {
     Ok(groups)
 }
 
-fn links(item: Item<'_>, cast: Cast) -> Result<Vec<Link>, BadInput> {
+fn links(item: Item<'_>, size: ClusterSize) -> Result<Vec<Link>, BadInput> {
     let mut links = Vec::new();
     for link in item.items()? {
         let [from, to] = link.exactly("two replicas, from and to")?;
-        let ends = (cast.replica(from)?, cast.replica(to)?);
+        let ends = (size.replica(from)?, size.replica(to)?);
         if ends.0 == ends.1 {
             return Err(link.refused("two different replicas"));
         }
@@ -254,22 +254,22 @@ fn links(item: Item<'_>, cast: Cast) -> Result<Vec<Link>, BadInput> {
     Ok(links)
 }
 
-fn target(item: Item<'_>, cast: Cast) -> Result<scenario::Target, BadInput> {
+fn target(item: Item<'_>, size: ClusterSize) -> Result<scenario::Target, BadInput> {
     if item.word() == Some("leader") {
         return Ok(scenario::Target::Leader);
     }
 
-    let replica = cast.replica(item).map_err(|bad| item.complaint(format!("{}, or \"leader\"", bad.message)));
+    let replica = size.replica(item).map_err(|bad| item.complaint(format!("{}, or \"leader\"", bad.message)));
     replica.map(scenario::Target::Replica)
 }
 
-fn speed(item: Item<'_>, _: Cast) -> Result<Rate, BadInput> {
+fn speed(item: Item<'_>, _: ClusterSize) -> Result<Rate, BadInput> {
     let factor = item.number(0.1, 10.0)?;
     let rate = Rate::of_thousandths((factor * 1_000.0).round() as u32);
     if rate.factor() == factor { Ok(rate) } else { Err(item.refused("at most 3 decimals")) }
 }
 
-fn joining(item: Item<'_>, _: Cast) -> Result<values::Joining, BadInput> {
+fn joining(item: Item<'_>, _: ClusterSize) -> Result<values::Joining, BadInput> {
     match item.word() {
         Some("voter") => Ok(values::Joining::Voter),
         Some("learner") => Ok(values::Joining::Learner),
@@ -277,20 +277,20 @@ fn joining(item: Item<'_>, _: Cast) -> Result<values::Joining, BadInput> {
     }
 }
 
-fn role(item: Item<'_>, cast: Cast) -> Result<FaultTarget, BadInput> {
+fn role(item: Item<'_>, size: ClusterSize) -> Result<FaultTarget, BadInput> {
     match item.word() {
         Some("leader") => Ok(FaultTarget::Leader),
         Some("follower") => Ok(FaultTarget::Follower),
         Some("any") => Ok(FaultTarget::Any),
-        _ => cast.replica(item).map(FaultTarget::Replica).map_err(|bad| {
+        _ => size.replica(item).map(FaultTarget::Replica).map_err(|bad| {
             item.complaint(format!("{}, or \"leader\", \"follower\" or \"any\"", bad.message))
         }),
     }
 }
 
-fn roles(item: Item<'_>, cast: Cast) -> Result<[FaultTarget; 2], BadInput> {
+fn roles(item: Item<'_>, size: ClusterSize) -> Result<[FaultTarget; 2], BadInput> {
     let [one, other] = item.exactly("a list of two replicas or roles")?;
-    let ends = [role(one, cast)?, role(other, cast)?];
+    let ends = [role(one, size)?, role(other, size)?];
 
     let is_one_replica = matches!(ends[0], FaultTarget::Leader | FaultTarget::Replica(_));
     if is_one_replica && ends[0] == ends[1] {
@@ -299,12 +299,12 @@ fn roles(item: Item<'_>, cast: Cast) -> Result<[FaultTarget; 2], BadInput> {
     Ok(ends)
 }
 
-fn give_up_reason(item: Item<'_>, _: Cast) -> Result<GiveUpReason, BadInput> {
+fn give_up_reason(item: Item<'_>, _: ClusterSize) -> Result<GiveUpReason, BadInput> {
     let named = GiveUpReason::ALL.into_iter().find(|reason| item.word() == Some(reason.name()));
     named.ok_or_else(|| item.refused("lost, answer_lost, late, not_sent or crash"))
 }
 
-fn program_event(item: Item<'_>, _: Cast) -> Result<ProgramEvent, BadInput> {
+fn program_event(item: Item<'_>, _: ClusterSize) -> Result<ProgramEvent, BadInput> {
     let named = ProgramEvent::ALL.into_iter().find(|event| item.word() == Some(event.name()));
     named.ok_or_else(|| item.refused("dies, pauses or is_cut_off"))
 }

@@ -4,7 +4,7 @@
 use crate::json::{BadInput, Item, Json, Object};
 use crate::kv::Op;
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::limits::{self, Cast};
+use crate::scenario::limits::{self, ClusterSize};
 use crate::scenario::settings::{COUNT, Kind, ROWS, Row, can_change, of_section};
 use crate::scenario::{ClientId, FaultKind, Layout, LinkSettings, Rate, RoleFault, Tuning, layout_keys};
 
@@ -17,23 +17,23 @@ use super::{ACTIONS, Action, Cs3700Event, Target};
 /// # Errors
 /// What is wrong with it, and where.
 pub fn read_action(text: &str, replicas: u8, clients: u8) -> Result<Action, BadInput> {
-    Action::from_json(&Json::parse(text)?, Cast { replicas, clients })
+    Action::from_json(&Json::parse(text)?, ClusterSize { replicas, clients })
 }
 
 impl Action {
     /// Like [`read_action`], from parsed JSON.
-    pub fn from_json(json: &Json, cast: Cast) -> Result<Self, BadInput> {
+    pub fn from_json(json: &Json, size: ClusterSize) -> Result<Self, BadInput> {
         let mut object = Item::root(json, "action").object()?;
-        let action = action(&mut object, cast)?;
+        let action = action(&mut object, size)?;
         object.finish()?;
         Ok(action)
     }
 }
 
 /// Reads the keys of an action, except for its time.
-pub(in crate::scenario) fn action(object: &mut Object<'_>, cast: Cast) -> Result<Action, BadInput> {
+pub(in crate::scenario) fn action(object: &mut Object<'_>, size: ClusterSize) -> Result<Action, BadInput> {
     let name = object.need("do")?;
-    let action = Action::read(name.word().unwrap_or_default(), &mut Keys { object, cast })?;
+    let action = Action::read(name.word().unwrap_or_default(), &mut Keys { object, size })?;
     action.ok_or_else(|| unknown_action(name))
 }
 
@@ -79,11 +79,11 @@ pub(super) fn clock(keys: &mut Keys<'_, '_>) -> Result<(NodeId, Option<Rate>, Op
 }
 
 pub(super) fn layout(keys: &mut Keys<'_, '_>) -> Result<(Layout,), BadInput> {
-    Ok((layout_keys::read(keys.object, keys.cast, &mut Vec::new())?,))
+    Ok((layout_keys::read(keys.object, keys.size, &mut Vec::new())?,))
 }
 
 pub(super) fn link(keys: &mut Keys<'_, '_>) -> Result<(LinkSettings,), BadInput> {
-    Ok((layout_keys::link(keys.object, keys.cast)?,))
+    Ok((layout_keys::link(keys.object, keys.size)?,))
 }
 
 pub(super) fn fault(keys: &mut Keys<'_, '_>) -> Result<(RoleFault,), BadInput> {
@@ -138,7 +138,7 @@ pub fn op(what: Item<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInpu
     Op::from_name(what.word().unwrap_or_default(), |field| limits::stored(object.need(field)?))
 }
 
-pub(super) fn tune(Keys { object, cast }: &mut Keys<'_, '_>) -> Result<(Tuning,), BadInput> {
+pub(super) fn tune(Keys { object, size }: &mut Keys<'_, '_>) -> Result<(Tuning,), BadInput> {
     let (mut values, mut sync_of) = ([None; COUNT], Vec::new());
     for section in ["raft", "network", "asking", "disk", "workload"] {
         let Some(mut inner) = object.object(section)? else { continue };
@@ -148,7 +148,7 @@ pub(super) fn tune(Keys { object, cast }: &mut Keys<'_, '_>) -> Result<(Tuning,)
         for nth in settings {
             let Row { key, kind, .. } = ROWS[nth];
             if let Kind::Disks = kind {
-                sync_of = limits::sync_of(&mut inner, *cast, limits::sync_or_as_all)?;
+                sync_of = limits::sync_of(&mut inner, *size, limits::sync_or_as_all)?;
             } else if let Some(item) = can_change(nth).then(|| inner.get(key)).flatten() {
                 values[nth] = Some(kind.read(item)?);
             }

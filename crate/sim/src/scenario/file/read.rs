@@ -4,7 +4,7 @@ use crate::json::{BadInput, Item, Json, Object, Unit, millis, prose};
 use crate::raft::{self, Micros, ReadWay, Rules};
 use crate::scenario::action::read::action;
 use crate::scenario::captions::{captions, predicate};
-use crate::scenario::limits::{self, Cast, LATEST, MAX_PACKETS};
+use crate::scenario::limits::{self, ClusterSize, LATEST, MAX_PACKETS};
 use crate::scenario::settings::{Kind, ROWS, Row, of_section};
 use crate::scenario::{
     ClusterAction, Defence, Defenses, GraderVersion, Revision, Scenario, Site, Timed, Workload, layout_keys,
@@ -50,16 +50,16 @@ impl Scenario {
         let mut object = Item::root(json, "scenario").object()?;
         let mut scenario = read_own_keys(&mut object, defaults)?;
         if let Some(actions) = object.get("actions") {
-            let cast = scenario.cast();
+            let size = scenario.cluster_size();
             scenario.script =
-                in_order(actions.items()?.map(|item| read_timed(item, cast)).collect::<Result<_, _>>()?);
+                in_order(actions.items()?.map(|item| read_timed(item, size)).collect::<Result<_, _>>()?);
         }
         object.set(&mut scenario.defenses, "defences_off", defenses)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
         if let Some(item) = object.get("revision") {
             scenario.revision = Revision::numbered(item.whole(1, Revision::NEWEST.number().into())? as u8);
         }
-        scenario.layout = layout_keys::read(&mut object, scenario.cast(), &mut scenario.warnings)?;
+        scenario.layout = layout_keys::read(&mut object, scenario.cluster_size(), &mut scenario.warnings)?;
         if let Some(item) = object.get("first_leader") {
             scenario.first_leader = Some(scenario.read_first_leader(item)?);
         }
@@ -80,7 +80,7 @@ impl Scenario {
 
     #[inline(never)]
     fn read_first_leader(&self, item: Item<'_>) -> Result<Site, BadInput> {
-        let site = layout_keys::region_or_replica(item, self.cast())?;
+        let site = layout_keys::region_or_replica(item, self.cluster_size())?;
         layout_keys::check_site(&site, &self.layout, item)?;
 
         if self.layout.replicas_at(&site, self.roster().founders).is_empty() {
@@ -213,7 +213,7 @@ fn read_each(object: &mut Object<'_>, section: &str, scenario: &mut Scenario) ->
 }
 
 fn read_disks(object: &mut Object<'_>, scenario: &mut Scenario) -> Result<(), BadInput> {
-    scenario.sync_of = limits::sync_of(object, scenario.cast(), limits::sync)?;
+    scenario.sync_of = limits::sync_of(object, scenario.cluster_size(), limits::sync)?;
     Ok(())
 }
 
@@ -254,10 +254,10 @@ pub fn grader_version(item: Item<'_>) -> Result<GraderVersion, BadInput> {
 ///
 /// # Errors
 /// What is wrong with it, and where.
-pub fn read_timed(item: Item<'_>, cast: Cast) -> Result<Timed, BadInput> {
+pub fn read_timed(item: Item<'_>, size: ClusterSize) -> Result<Timed, BadInput> {
     let mut object = item.object()?;
     let at = limits::moment(object.need("at_ms")?)?;
-    let timed = Timed { at, action: action(&mut object, cast)? };
+    let timed = Timed { at, action: action(&mut object, size)? };
     object.finish()?;
     Ok(timed)
 }
@@ -267,8 +267,8 @@ impl Timed {
     ///
     /// # Errors
     /// What is wrong with it, and where.
-    pub fn read(text: &str, at: Micros, cast: Cast) -> Result<Self, BadInput> {
-        Ok(Self { at, action: read_action(text, cast.replicas, cast.clients)? })
+    pub fn read(text: &str, at: Micros, size: ClusterSize) -> Result<Self, BadInput> {
+        Ok(Self { at, action: read_action(text, size.replicas, size.clients)? })
     }
 }
 

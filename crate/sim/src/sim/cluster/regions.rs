@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::{Micros, NodeId};
-use crate::scenario::{Address, Cast, Layout, LinkSettings, Site};
+use crate::scenario::{Address, ClusterSize, Layout, LinkSettings, Site};
 use crate::sim::network::routes::Routes;
 
 use super::Cluster;
@@ -97,8 +97,8 @@ impl Cluster {
             replica.set_own_timeout(layout.timeout_of(replica.id()), &self.blueprint.settings);
         }
 
-        let cast = Cast { replicas: self.replicas.len() as u8, clients: self.clients.count() as u8 };
-        self.transport.network.set_routes(Routes::new(cast, |from, to| layout.route(from, to)));
+        let size = ClusterSize { replicas: self.replicas.len() as u8, clients: self.clients.count() as u8 };
+        self.transport.network.set_routes(Routes::new(size, |from, to| layout.route(from, to)));
         self.layouts.push((self.now, Rc::new(layout)));
     }
 

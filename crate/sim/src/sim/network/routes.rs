@@ -1,7 +1,7 @@
 //! A layout as a table, so that sending a message costs one lookup however many links there are.
 
 use crate::scenario::layout::Route;
-use crate::scenario::{Address, Cast};
+use crate::scenario::{Address, ClusterSize};
 
 /// The route from each replica and client to each other.
 #[derive(Debug)]
@@ -11,9 +11,9 @@ pub(in crate::sim) struct Routes {
 }
 
 impl Routes {
-    pub fn new(cast: Cast, route: impl Fn(Address, Address) -> Route) -> Self {
-        let row = |from| cast.members().map(|to| route(from, to)).collect();
-        Self { replicas: cast.replicas.into(), rows: cast.members().map(row).collect() }
+    pub fn new(size: ClusterSize, route: impl Fn(Address, Address) -> Route) -> Self {
+        let row = |from| size.members().map(|to| route(from, to)).collect();
+        Self { replicas: size.replicas.into(), rows: size.members().map(row).collect() }
     }
 
     #[inline(never)]
