@@ -5,8 +5,8 @@ use raft_playground::check::Checker;
 use raft_playground::kv::Op;
 use raft_playground::raft::{Change, Event, Message, Micros, NodeId, NodeSet, ReadWay, Settings};
 use raft_playground::sim::{
-    Action, Asking, Body, ClientId, Cluster, Handling, NetworkSettings, Record, RecordKind, Scenario, Slot,
-    Target, Tuning, Watcher, Workload, describe,
+    Action, Body, ClientId, ClientSettings, Cluster, Handling, NetworkSettings, Record, RecordKind, Scenario,
+    Slot, Target, Tuning, Watcher, Workload, describe,
 };
 
 use super::draws::Draws;
@@ -193,7 +193,7 @@ fn scenario(draws: &mut Draws<'_>) -> Scenario {
             reads: draws.one_of(&ReadWay::ALL),
             ..Settings::default()
         },
-        asking: Asking {
+        client_settings: ClientSettings {
             retry: Micros::from_millis(draws.one_of(&[0, 100, 500])),
             sessions: draws.flip(),
             sessions_kept: draws.one_of(&[1, 2, 64]),

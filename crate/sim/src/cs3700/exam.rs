@@ -83,7 +83,7 @@ impl Exam {
         transport.grader.books = Some(Box::default());
         transport.grader.version = scenario.grader_version();
         let mut clients = Clients::new(scenario.clients, seed, Revision::FIRST.behavior());
-        clients.tune(Some(scenario.asking.retry), Some(scenario.asking.sessions));
+        clients.tune(Some(scenario.client_settings.retry), Some(scenario.client_settings.sessions));
         Self {
             participants: Participants { replicas: scenario.replicas, clients: scenario.clients },
             clients,

@@ -2,7 +2,7 @@
 
 use crate::json::{BadInput, Json};
 use crate::raft::{Micros, NodeId, Rules, Settings};
-use crate::scenario::{Asking, Scenario};
+use crate::scenario::{ClientSettings, Scenario};
 use crate::sim::Action;
 
 /// The settings that are tuned for the CS 3700 tests.
@@ -17,7 +17,7 @@ pub struct Profile {
     sync: Micros,
     sync_of: Vec<(NodeId, Micros)>,
     sync_blocks: bool,
-    asking: Asking,
+    client_settings: ClientSettings,
     /// Min and max latency of a hop, if it overrides the grader's.
     latency: Option<(Micros, Micros)>,
 }
@@ -64,19 +64,19 @@ impl Profile {
     }
 
     fn of(scenario: Scenario) -> Self {
-        let Scenario { raft, rules, sync, sync_of, sync_blocks, asking, .. } = scenario;
-        Self { raft, rules, sync, sync_of, sync_blocks, asking, latency: None }
+        let Scenario { raft, rules, sync, sync_of, sync_blocks, client_settings, .. } = scenario;
+        Self { raft, rules, sync, sync_of, sync_blocks, client_settings, latency: None }
     }
 
     /// Applies these settings to a test.
     pub fn apply(&self, test: &mut Scenario) {
-        let Self { raft, rules, sync, sync_of, sync_blocks, asking, latency } = self.clone();
+        let Self { raft, rules, sync, sync_of, sync_blocks, client_settings, latency } = self.clone();
         let sync_of = sync_of.into_iter().filter(|&(id, _)| id.0 < test.replicas).collect();
         if let Some((least, most)) = latency {
             test.network.latency_least = least;
             test.network.latency_most = most;
         }
-        *test = Scenario { raft, rules, sync, sync_of, sync_blocks, asking, ..std::mem::take(test) };
+        *test = Scenario { raft, rules, sync, sync_of, sync_blocks, client_settings, ..std::mem::take(test) };
     }
 }
 
@@ -116,7 +116,7 @@ mod tests {
                  "rules_off": ["VoteOncePerTerm"], "workload": {"rate": 2}, "asking": {"retry_ms": 100}, "end_ms": 1}"#,
         );
         assert_eq!(tuned.raft.heartbeat, Micros::from_millis(20));
-        assert_eq!((tuned.sync, tuned.asking.retry), (Micros(1_000), Micros(100_000)));
+        assert_eq!((tuned.sync, tuned.client_settings.retry), (Micros(1_000), Micros(100_000)));
         assert_eq!(tuned.sync_of, [(NodeId(2), Micros(2_000))], "of replicas that the test has");
         assert_ne!(tuned.rules, test().rules);
         let test = test();

@@ -8,8 +8,8 @@ use crate::kv::Op;
 use crate::raft::{Message, Micros, NodeId, NodeSet, Term};
 use crate::sim::clients::{ClientContext, Clients};
 use crate::sim::{
-    Address, Asking, Body, ClientId, Network, NetworkSettings, Outcome, Record, Reply, RequestId, Scenario,
-    Target, Transport,
+    Address, Body, ClientId, ClientSettings, Network, NetworkSettings, Outcome, Record, Reply, RequestId,
+    Scenario, Target, Transport,
 };
 
 const CLIENT: ClientId = ClientId(0);
@@ -34,7 +34,7 @@ impl Wire {
         let living = NodeSet::first(5);
         living.iter().for_each(|id| transport.grader.greet(id));
         let mut clients = Clients::new(2, 1, crate::scenario::Revision::FIRST.behavior());
-        let Asking { retry, sessions, .. } = Scenario::default().asking;
+        let ClientSettings { retry, sessions, .. } = Scenario::default().client_settings;
         clients.tune(Some(retry), Some(sessions));
         Self { clients, transport, records: Vec::new(), living }
     }

@@ -3,7 +3,7 @@
 use crate::cs3700::wire::{AddressBook, Durable};
 use crate::json::{BadInput, Item, Object};
 use crate::raft::{self, Invitation, Micros, Roster, Rules};
-use crate::scenario::{self, Asking, Scenario};
+use crate::scenario::{self, ClientSettings, Scenario};
 use crate::sim::Blueprint;
 
 use super::joining::read_join;
@@ -54,7 +54,7 @@ impl Options {
 }
 
 fn default_sessions_kept() -> usize {
-    Scenario::default().asking.sessions_kept
+    Scenario::default().client_settings.sessions_kept
 }
 
 /// The limit decides which writes of clients fail. Applying the log under another one would change their results.
@@ -89,7 +89,8 @@ fn read_blueprint(
     roster: Roster,
     seed: u64,
 ) -> Result<(Blueprint, Option<usize>), BadInput> {
-    let Scenario { raft: mut settings, asking: Asking { sessions_kept, .. }, .. } = Scenario::default();
+    let Scenario { raft: mut settings, client_settings: ClientSettings { sessions_kept, .. }, .. } =
+        Scenario::default();
     if let Some(raft) = object.object("raft")? {
         scenario::read_raft(raft, &mut settings)?;
     }

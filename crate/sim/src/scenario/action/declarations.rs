@@ -160,7 +160,7 @@ declare! {
 
     /// these settings change, and the others stay: `"network": { "loss": 0.2 }`. `raft.resend_adapts`,
     /// `asking.sessions_kept` and `workload.course` cannot change
-    tune { ; raft: RaftChanges, network: NetworkChanges, disk: DiskChanges, asking: AskingChanges,
+    tune { ; raft: RaftChanges, network: NetworkChanges, disk: DiskChanges, asking: ClientChanges,
         workload: WorkloadChanges } read_by tune
         for Anyone(21, "Change settings");
         (tuning,) = Tune(tuning);

@@ -5,8 +5,8 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
 
 use crate::scenario::settings::{ROWS, can_change};
 use crate::scenario::{
-    Action, Asking, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, MessageId, Order, Scenario,
-    Target, Tuning, Workload, read_action,
+    Action, Caption, ClientId, ClientSettings, Cs3700Event, Cue, GraderVersion, Handling, MessageId, Order,
+    Scenario, Target, Tuning, Workload, read_action,
 };
 
 fn read(text: &str) -> Scenario {
@@ -87,8 +87,9 @@ fn every_key_of_a_scenario_is_read() {
     assert_eq!(scenario.sync, Micros(412_300));
     assert_eq!(scenario.sync_of, [(NodeId(0), Micros(500)), (NodeId(2), Micros::from_millis(40))]);
     assert_eq!(scenario.raft.reads, ReadWay::Lease);
-    let asking = Asking { retry: Micros::from_millis(300), sessions: true, sessions_kept: 3 };
-    assert_eq!(scenario.asking, asking);
+    let client_settings =
+        ClientSettings { retry: Micros::from_millis(300), sessions: true, sessions_kept: 3 };
+    assert_eq!(scenario.client_settings, client_settings);
     assert_eq!(scenario.workload, Workload::Steady { rate: 2.5, gets: 0.0 });
     assert_eq!(scenario.end, Some(Micros::from_millis(1_000)));
     assert_eq!(scenario.script.len(), 1);

@@ -150,17 +150,17 @@ declare! {
     asking AskingSettings {
         /// how long a client waits for an answer before it retries. The time doubles with each try. With 0, it never
         /// retries
-        retry_ms Always Time(ms(0), ms(600_000)) at (asking.retry)
+        retry_ms Always Time(ms(0), ms(600_000)) at (client_settings.retry)
             => retry: Micros, "Clients retry after", READS.zero("never");
 
         /// whether clients open sessions, in which a repeated command takes effect only once (§8)
-        sessions Always Flag at (asking.sessions)
+        sessions Always Flag at (client_settings.sessions)
             => sessions: bool, "Sessions", READS.note(
                 "Within a session, a retried command takes effect only once (§8)."
             );
 
         /// the maximum number of open sessions in the store
-        sessions_kept Always Whole(1, 1_000) at (asking.sessions_kept);
+        sessions_kept Always Whole(1, 1_000) at (client_settings.sessions_kept);
     }
 
     /// The requests that clients send on their own.

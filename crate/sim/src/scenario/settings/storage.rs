@@ -1,7 +1,7 @@
 //! Connects the rows to the settings of a scenario or of a running cluster.
 
 use crate::raft::{self, Micros};
-use crate::scenario::{Asking, NetworkSettings, Scenario, Workload};
+use crate::scenario::{ClientSettings, NetworkSettings, Scenario, Workload};
 
 use super::{COUNT, Place, Value, WRITTEN, Written};
 
@@ -17,7 +17,7 @@ pub(crate) struct SettingStructs<'a> {
     pub network: &'a mut NetworkSettings,
     pub sync: &'a mut Micros,
     pub sync_blocks: &'a mut bool,
-    pub asking: &'a mut Asking,
+    pub client_settings: &'a mut ClientSettings,
     pub rate: Place<'a>,
     pub gets: Place<'a>,
 }
@@ -34,9 +34,9 @@ pub(crate) const fn rate_and_gets(workload: &mut Workload) -> (Place<'_>, Place<
 impl Scenario {
     /// Where its settings are stored.
     pub fn places(&mut self) -> Places<'_> {
-        let Self { raft, network, sync, sync_blocks, asking, workload, .. } = self;
+        let Self { raft, network, sync, sync_blocks, client_settings, workload, .. } = self;
         let (rate, gets) = rate_and_gets(workload);
-        SettingStructs { raft, network, sync, sync_blocks, asking, rate, gets }.places()
+        SettingStructs { raft, network, sync, sync_blocks, client_settings, rate, gets }.places()
     }
 
     /// The value of each setting.
@@ -47,7 +47,7 @@ impl Scenario {
             network: self.network.clone(),
             sync: self.sync,
             sync_blocks: self.sync_blocks,
-            asking: self.asking,
+            client_settings: self.client_settings,
             workload: self.workload.clone(),
             ..Self::default()
         };

@@ -120,7 +120,7 @@ impl Cluster {
             sync: scenario.sync,
             sync_of: scenario.sync_of.clone(),
             sync_blocks: scenario.sync_blocks,
-            sessions_kept: scenario.asking.sessions_kept,
+            sessions_kept: scenario.client_settings.sessions_kept,
         };
 
         let seed = scenario.seed;
@@ -169,8 +169,8 @@ impl Cluster {
         let is_on_loopback = grader.version == GraderVersion::V2;
         cluster.transport.network.set_ordered(scenario.network.ordered || is_on_loopback);
 
-        let asking = &scenario.asking;
-        cluster.clients.tune(Some(asking.retry), Some(asking.sessions));
+        let client_settings = &scenario.client_settings;
+        cluster.clients.tune(Some(client_settings.retry), Some(client_settings.sessions));
 
         let deadlines = cluster.replicas.iter().map(Replica::deadline);
         let others = [cluster.generator.deadline(), Micros::NEVER, Micros::NEVER, Micros::NEVER];

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::Micros;
 use crate::scenario::settings::{COUNT, Places, SettingStructs, Value, rate_and_gets};
-use crate::scenario::{Asking, NetworkSettings, Workload};
+use crate::scenario::{ClientSettings, NetworkSettings, Workload};
 use crate::sim::replica::Blueprint;
 
 /// All settings of a cluster at some time.
@@ -15,7 +15,7 @@ pub struct Setup {
     /// The network between them.
     pub network: NetworkSettings,
     /// The clients' retries and sessions.
-    pub asking: Asking,
+    pub client_settings: ClientSettings,
     /// The clients' automatic requests, as a steady workload.
     pub workload: Workload,
 }
@@ -23,11 +23,11 @@ pub struct Setup {
 impl Setup {
     /// Where its settings are stored.
     pub fn places(&mut self) -> Places<'_> {
-        let Self { blueprint, network, asking, workload } = self;
+        let Self { blueprint, network, client_settings, workload } = self;
         let (rate, gets) = rate_and_gets(workload);
         let Blueprint { settings: raft, sync, sync_blocks, .. } = blueprint;
 
-        SettingStructs { raft, network, sync, sync_blocks, asking, rate, gets }.places()
+        SettingStructs { raft, network, sync, sync_blocks, client_settings, rate, gets }.places()
     }
 
     /// The value of each setting.

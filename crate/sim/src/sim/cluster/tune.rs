@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::Micros;
-use crate::scenario::{Action, Asking, NetworkSettings, Tuning, Workload, write_action};
+use crate::scenario::{Action, ClientSettings, NetworkSettings, Tuning, Workload, write_action};
 use crate::sim::replica::Blueprint;
 use crate::trace::record::RecordKind;
 
@@ -104,7 +104,7 @@ impl Cluster {
         Setup {
             blueprint: self.blueprint.clone(),
             network: self.transport.network.settings().clone(),
-            asking: Asking {
+            client_settings: ClientSettings {
                 retry: self.clients.retry(),
                 sessions: self.clients.have_sessions(),
                 sessions_kept: self.blueprint.sessions_kept,
