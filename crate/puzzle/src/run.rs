@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::check::Checker;
 use crate::kv::Op;
 use crate::raft::{LogIndex, Micros, Node, NodeId, Role, Settings};
-use crate::sim::{Action, Caption, ClientId, Cluster, Cue, Run, Scenario, Target, Timed, Tuning};
+use crate::sim::{Action, Caption, ClientId, Cluster, Cue, Run, Scenario, SettingsChange, Target, Timed};
 
 use super::drawing::{Puzzle, default_name};
 use super::history::{History, Step};
@@ -332,11 +332,11 @@ impl Writer {
     fn finish(mut self) -> String {
         let usual = Settings::default();
         self.connect(None, |_| true);
-        self.act(Action::Tune(Tuning {
+        self.act(Action::Tune(SettingsChange {
             election_timeout: Some((usual.election_timeout_least, usual.election_timeout_most)),
             max_batch: Some(usual.max_batch),
             window: Some(usual.window),
-            ..Tuning::default()
+            ..SettingsChange::default()
         }));
         self.act(Action::SpreadTimers);
         self.scenario.end = Some(self.now);

@@ -10,7 +10,7 @@ const SETTINGS: &str = settings::TYPES;
 
 /// The types built from them.
 #[wasm_bindgen(typescript_custom_section)]
-const TUNING: &str = "
+const SETTINGS_CHANGE: &str = "
 /** How a get is answered: through the log, by a round of heartbeats, or by the leader's lease. */
 export type ReadWay = 'log' | 'read_index' | 'lease';
 

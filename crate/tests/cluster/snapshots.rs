@@ -3,8 +3,8 @@
 use raft_playground::raft::{Change, Event, LogIndex, Micros, NodeId, NodeSet, Pace, Role, Settings};
 use raft_playground::scenario::read_action;
 use raft_playground::sim::{
-    Action, ClientId, Cluster, Record, RecordKind, Replica, Reply, Run, Scenario, Target, Timed, Tuning,
-    Watcher,
+    Action, ClientId, Cluster, Record, RecordKind, Replica, Reply, Run, Scenario, SettingsChange, Target,
+    Timed, Watcher,
 };
 
 use super::trial::{Trial, put, s};
@@ -66,7 +66,8 @@ fn a_leaders_progress_shows_a_snapshot_in_flight() {
 
 /// Starts this many requests per second, after one second for the election.
 fn load(rate: f64) -> Timed {
-    let action = Action::Tune(Tuning { rate: Some(rate), gets: Some(0.5), ..Tuning::default() });
+    let action =
+        Action::Tune(SettingsChange { rate: Some(rate), gets: Some(0.5), ..SettingsChange::default() });
     Timed { at: Micros::from_millis(1_000), action }
 }
 
@@ -313,7 +314,7 @@ fn the_leadership_can_be_handed_to_a_follower_that_first_needs_a_snapshot() {
         progress.is_some_and(|progress| matches!(progress.pace, Pace::Snapshot { offset: 1.., .. }))
     };
     assert!(trial.runs_until(3_000, install_begins));
-    trial.does(Action::Tune(Tuning { snapshot_chunk: Some(1_000), ..Tuning::default() }));
+    trial.does(Action::Tune(SettingsChange { snapshot_chunk: Some(1_000), ..SettingsChange::default() }));
     trial.does(Action::Transfer(slow)).runs(400);
     assert_eq!(trial.leader(), Some(slow));
     trial.runs(1_000);
@@ -355,7 +356,7 @@ fn each_disk_takes_its_own_time() {
 fn a_write_time_for_all_disks_overrides_individual_ones() {
     let mut trial = Trial::new(&Scenario { sync_of: vec![(s(3), Micros(9))], ..compacting(0) });
     let tune = |sync, sync_of: &[(NodeId, Option<Micros>)]| {
-        Action::Tune(Tuning { sync, sync_of: sync_of.to_vec(), ..Tuning::default() })
+        Action::Tune(SettingsChange { sync, sync_of: sync_of.to_vec(), ..SettingsChange::default() })
     };
     let times = |trial: &Trial| {
         let blueprint = trial.cluster().blueprint();
@@ -372,9 +373,9 @@ fn a_write_time_for_all_disks_overrides_individual_ones() {
 fn a_disk_reset_to_the_default_write_time_follows_later_changes() {
     let mut trial = Trial::new(&Scenario { sync_of: vec![(s(3), Micros(9))], ..compacting(0) });
     let times = |trial: &Trial| [s(1), s(3)].map(|id| trial.cluster().blueprint().sync_at(id).0);
-    trial.does(Action::Tune(Tuning { sync_of: vec![(s(3), None)], ..Tuning::default() }));
+    trial.does(Action::Tune(SettingsChange { sync_of: vec![(s(3), None)], ..SettingsChange::default() }));
     assert_eq!(times(&trial), [0, 0]);
-    trial.does(Action::Tune(Tuning { sync: Some(Micros(5)), ..Tuning::default() }));
+    trial.does(Action::Tune(SettingsChange { sync: Some(Micros(5)), ..SettingsChange::default() }));
     assert_eq!(times(&trial), [5, 5]);
 }
 

@@ -1,7 +1,7 @@
 //! Whole clusters whose leaders send new entries to a quorum only.
 
 use raft_playground::raft::{Micros, Settings};
-use raft_playground::sim::{Action, Run, Scenario, Tuning};
+use raft_playground::sim::{Action, Run, Scenario, SettingsChange};
 
 use super::trial::Trial;
 
@@ -86,7 +86,7 @@ fn a_thrifty_cluster_makes_progress_under_loss() {
         let mut trial = cluster(true, 0.2, seed);
         trial.elects();
         messages_of(&mut trial, 20);
-        trial.does(Action::Tune(Tuning { loss: Some(0.0), ..Tuning::default() }));
+        trial.does(Action::Tune(SettingsChange { loss: Some(0.0), ..SettingsChange::default() }));
         trial.runs(5_000);
         trial.assert_agreement();
     }

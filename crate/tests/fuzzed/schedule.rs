@@ -6,7 +6,7 @@ use raft_playground::kv::Op;
 use raft_playground::raft::{Change, Event, Message, Micros, NodeId, NodeSet, ReadWay, Settings};
 use raft_playground::sim::{
     Action, Body, ClientId, ClientSettings, Cluster, Handling, NetworkSettings, Record, RecordKind, Scenario,
-    Slot, Target, Tuning, Watcher, Workload, describe,
+    SettingsChange, Slot, Target, Watcher, Workload, describe,
 };
 
 use super::draws::Draws;
@@ -231,10 +231,10 @@ fn action(draws: &mut Draws<'_>, replicas: u8) -> Action {
         8 | 9 => Action::HealAll,
         10 => Action::Transfer(one),
         11 => Action::Compact(one),
-        12 => Action::Tune(Tuning {
+        12 => Action::Tune(SettingsChange {
             pre_vote: Some(draws.flip()),
             check_quorum: Some(draws.flip()),
-            ..Tuning::default()
+            ..SettingsChange::default()
         }),
         13 => Action::AlignTimers,
         14 => Action::SpreadTimers,

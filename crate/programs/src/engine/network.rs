@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::raft::Micros;
-use crate::sim::{self, Address, Handling, Link, MessageId, Scenario, Tuning};
+use crate::sim::{self, Address, Handling, Link, MessageId, Scenario, SettingsChange};
 
 use super::message::Datagram;
 use super::playback::{DropReason, ProgramEvent};
@@ -82,10 +82,10 @@ impl Network {
         self.loss == 0.0 && self.latency.is_none_or(|(_, most)| most <= self.hop)
     }
 
-    pub fn tune(&mut self, tuning: &Tuning) {
-        self.latency = tuning.latency.or(self.latency);
-        self.loss = tuning.loss.unwrap_or(self.loss);
-        self.duplication = tuning.duplication.unwrap_or(self.duplication);
+    pub fn tune(&mut self, change: &SettingsChange) {
+        self.latency = change.latency.or(self.latency);
+        self.loss = change.loss.unwrap_or(self.loss);
+        self.duplication = change.duplication.unwrap_or(self.duplication);
     }
 
     /// Sends a datagram between replicas, and loses, repeats or delays it as the network is tuned.

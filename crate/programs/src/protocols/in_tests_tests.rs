@@ -8,7 +8,7 @@ use crate::schedules::in_tests::{Difference, InTests};
 use crate::schedules::protocol::Protocol;
 use crate::schedules::schedule::Schedule;
 use crate::schedules::trigger::{Faults, Likelihood};
-use crate::sim::{self, Tuning};
+use crate::sim::{self, SettingsChange};
 
 use super::cs3700::Course;
 use super::kv::Kv;
@@ -30,8 +30,11 @@ fn differences_depend_on_what_each_course_does() {
     let ids = |ids: &[u8]| Vec::from_iter(ids.iter().copied().map(NodeId));
     let once = |action: sim::Action| vec![(1, Action::from(action))];
     let isolate = |ms, id| (ms, Action::from(sim::Action::Isolate(NodeId(id))));
-    let tune = |tuning| once(sim::Action::Tune(tuning));
-    let delay = |ms| Tuning { latency: Some((Micros(1), Micros::from_millis(ms))), ..Tuning::default() };
+    let tune = |change| once(sim::Action::Tune(change));
+    let delay = |ms| SettingsChange {
+        latency: Some((Micros(1), Micros::from_millis(ms))),
+        ..SettingsChange::default()
+    };
     let star = |with| vec![(1, Action::ConnectOnly { center: NodeId(0), with: ids(with) })];
     let one_way = || once(sim::Action::Cut(vec![(NodeId(0), NodeId(1))]));
     for (actions, in_lab, in_cs3700) in [
@@ -46,9 +49,13 @@ fn differences_depend_on_what_each_course_does() {
         (vec![(1, Action::Hold(Vec::new()))], Some(Delay), Some(Delay)),
         (tune(delay(27)), None, Some(Delay)),
         (tune(delay(100)), Some(Delay), Some(Delay)),
-        (tune(Tuning { loss: Some(0.25), ..Tuning::default() }), Some(Loss), None),
-        (tune(Tuning { duplication: Some(0.0), ..Tuning::default() }), None, None),
-        (tune(Tuning { duplication: Some(0.2), ..Tuning::default() }), Some(Repetition), Some(Repetition)),
+        (tune(SettingsChange { loss: Some(0.25), ..SettingsChange::default() }), Some(Loss), None),
+        (tune(SettingsChange { duplication: Some(0.0), ..SettingsChange::default() }), None, None),
+        (
+            tune(SettingsChange { duplication: Some(0.2), ..SettingsChange::default() }),
+            Some(Repetition),
+            Some(Repetition),
+        ),
     ] {
         for (protocol, expected) in
             [(&Lab::default() as &dyn Protocol, in_lab), (&Course::default(), in_cs3700)]

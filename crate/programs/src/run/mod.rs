@@ -587,8 +587,8 @@ impl Run {
                 self.observer.restarted(self.now, *id);
                 self.notify_adapter(action)
             }
-            sim::Action::Tune(tuning) => {
-                self.network.tune(tuning);
+            sim::Action::Tune(change) => {
+                self.network.tune(change);
                 Ok(())
             }
             sim::Action::Isolate(_) | sim::Action::Cut(_) => {

@@ -5,7 +5,7 @@ use crate::engine::action::Action;
 use crate::raft::{Micros, NodeSet};
 use crate::rules::finding::{Finding, Kind};
 use crate::rules::stalls::uncommitted;
-use crate::sim::{self, Tuning};
+use crate::sim::{self, SettingsChange};
 
 use super::observer::Observer;
 use super::routed::{Notice, Routed};
@@ -153,8 +153,9 @@ impl Recovery {
     fn repairs(&self, down: NodeSet) -> Vec<Action> {
         let Some(hop) = self.plan.repaired_hop else { return Vec::new() };
         let latency = Some((hop, hop));
-        let tuning = Tuning { loss: Some(0.0), duplication: Some(0.0), latency, ..Tuning::default() };
-        let network = [sim::Action::HealAll.into(), sim::Action::Tune(tuning).into(), Action::Release];
+        let change =
+            SettingsChange { loss: Some(0.0), duplication: Some(0.0), latency, ..SettingsChange::default() };
+        let network = [sim::Action::HealAll.into(), sim::Action::Tune(change).into(), Action::Release];
         network.into_iter().chain(down.iter().map(|id| sim::Action::Restart(id).into())).collect()
     }
 

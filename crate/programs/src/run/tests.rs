@@ -4,7 +4,7 @@ use crate::engine::message::{Message, Names};
 use crate::engine::process::{Failure, Output, ProcessCall, Step};
 use crate::observe::sight::Sight;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::sim::{self, Address, ClientId, Tuning};
+use crate::sim::{self, Address, ClientId, SettingsChange};
 
 use super::adapter::Adapter;
 use super::observer::Observer;
@@ -50,7 +50,8 @@ fn exchange(loss: f64) -> (Vec<u8>, Run) {
         Micros(20_000),
         1,
     );
-    run.act(&sim::Action::Tune(Tuning { loss: Some(loss), ..Tuning::default() }).into()).unwrap();
+    run.act(&sim::Action::Tune(SettingsChange { loss: Some(loss), ..SettingsChange::default() }).into())
+        .unwrap();
     let mut receivers = Vec::new();
     while let Some(call) = run.next(Micros(1_000_000), |_| false) {
         let ProcessCall::Step { process, datagram, .. } = call else { continue };

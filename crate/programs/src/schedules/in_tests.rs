@@ -119,11 +119,11 @@ impl Tester {
                         links.change_links(&sim::Action::HealAll, all);
                         links.change_links(&sim::Action::Cut(cut.collect()), all);
                     }
-                    Action::Scenario(sim::Action::Tune(tuning)) => {
-                        let is_slow = tuning.latency.is_some_and(|(_, most)| most > self.longest_delay);
+                    Action::Scenario(sim::Action::Tune(change)) => {
+                        let is_slow = change.latency.is_some_and(|(_, most)| most > self.longest_delay);
                         found.extend(is_slow.then_some(Difference::Delay));
-                        found.extend((tuning.loss > Some(self.most_loss)).then_some(Difference::Loss));
-                        found.extend((tuning.duplication > Some(0.0)).then_some(Difference::Repetition));
+                        found.extend((change.loss > Some(self.most_loss)).then_some(Difference::Loss));
+                        found.extend((change.duplication > Some(0.0)).then_some(Difference::Repetition));
                     }
                     Action::Scenario(sim::Action::Restart(_)) if !self.restarts => {
                         found.extend([Difference::Restarts]);

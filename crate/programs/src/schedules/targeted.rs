@@ -320,7 +320,10 @@ impl Moment<'_> {
 
     /// Sets the share of datagrams that arrive twice.
     pub fn repeat(&mut self, share: f64) -> bool {
-        self.act(sim::Action::Tune(sim::Tuning { duplication: Some(share), ..sim::Tuning::default() }))
+        self.act(sim::Action::Tune(sim::SettingsChange {
+            duplication: Some(share),
+            ..sim::SettingsChange::default()
+        }))
     }
 
     pub fn sends_last_put(&self, replica: NodeId) -> bool {

@@ -9,7 +9,7 @@ use crate::engine::client_action::ClientAction;
 use crate::raft::Micros;
 use crate::report::words::list;
 use crate::scenario::HostFault;
-use crate::sim::{self, Handling, Tuning};
+use crate::sim::{self, Handling, SettingsChange};
 
 use super::in_tests::{Difference, Tester};
 use super::schedule::{SCHEDULE_HOP, Schedule};
@@ -62,7 +62,7 @@ enum Fault {
 impl Fault {
     fn of(action: &Action, replicas: u8) -> Vec<Self> {
         let fault = match action {
-            Action::Scenario(sim::Action::Tune(tuning)) => return Self::of_tuning(tuning),
+            Action::Scenario(sim::Action::Tune(change)) => return Self::of_settings_change(change),
             Action::Scenario(sim::Action::Crash(_) | sim::Action::CrashTorn(_)) => Self::Crash,
             Action::Scenario(sim::Action::Restart(_)) => Self::Restart,
             Action::Scenario(sim::Action::Host(_, HostFault::Pause)) => Self::Pause,
@@ -84,15 +84,15 @@ impl Fault {
         vec![fault]
     }
 
-    fn of_tuning(tuning: &Tuning) -> Vec<Self> {
+    fn of_settings_change(change: &SettingsChange) -> Vec<Self> {
         let mut faults = Vec::new();
-        if tuning.loss > Some(0.0) {
+        if change.loss > Some(0.0) {
             faults.push(Self::Loss);
         }
-        if tuning.latency.is_some_and(|(_, most)| most > SCHEDULE_HOP) {
+        if change.latency.is_some_and(|(_, most)| most > SCHEDULE_HOP) {
             faults.push(Self::Delay);
         }
-        if tuning.duplication > Some(0.0) {
+        if change.duplication > Some(0.0) {
             faults.push(Self::Duplication);
         }
         faults

@@ -8,7 +8,7 @@ use crate::schedules::cases::Case;
 use crate::schedules::cases::FaultKind::{self, Crashes, Cuts, Loss};
 use crate::schedules::like::Like;
 use crate::schedules::schedule::Schedule;
-use crate::sim::{Action, Target, Tuning};
+use crate::sim::{Action, SettingsChange, Target};
 
 use super::schedules::{FAULTS_END_MS, REPLICAS, drawn, for_monitor};
 
@@ -60,7 +60,13 @@ pub fn nth(like: &Like, nth: usize, among_ours: bool, unput_keys: bool) -> Sched
     let mut mortal = Vec::from_iter(NodeSet::first(REPLICAS).iter().skip(among_ours.into()));
     mortal.sort_by_cached_key(|_| random.bits());
     if like.faults.contains(&Loss) {
-        add(0, Action::Tune(Tuning { loss: Some(random.pick(&[0.05, 0.1, 0.15])), ..Tuning::default() }));
+        add(
+            0,
+            Action::Tune(SettingsChange {
+                loss: Some(random.pick(&[0.05, 0.1, 0.15])),
+                ..SettingsChange::default()
+            }),
+        );
     }
     let mut ms = FIRST_FAULT_MS + random.below(1_000);
     while like.faults.contains(&Cuts) && ms < FAULTS_END_MS {

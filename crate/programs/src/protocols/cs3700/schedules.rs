@@ -9,7 +9,7 @@ use crate::scenario::HostFault;
 use crate::schedules::cases::FaultKind;
 use crate::schedules::schedule::{SCHEDULE_HOP, SPLIT_VOTE_END, START_MS, Schedule, split_vote};
 use crate::schedules::trial::{Purpose, TrialPlan};
-use crate::sim::{Action, Target, Tuning};
+use crate::sim::{Action, SettingsChange, Target};
 
 use super::adapter::FIRST;
 
@@ -215,20 +215,20 @@ impl Draw {
     }
 
     fn fault(&mut self, kind: FaultKind, ms: u64) {
-        let mut tuning = Tuning::default();
+        let mut change = SettingsChange::default();
         match kind {
             FaultKind::Crashes => return self.crash(ms),
             FaultKind::Restarts => return self.restart(ms, Action::Crash),
             FaultKind::SlowDisks => return self.restart(ms, Action::CrashTorn),
             FaultKind::Cuts => return self.cut(ms),
             FaultKind::Pauses => return self.pause(ms),
-            FaultKind::Loss => tuning.loss = Some(self.random.pick(&[0.0, 0.1, 0.3])),
-            FaultKind::Repetition => tuning.duplication = Some(self.random.pick(&[0.2, 0.5])),
+            FaultKind::Loss => change.loss = Some(self.random.pick(&[0.0, 0.1, 0.3])),
+            FaultKind::Repetition => change.duplication = Some(self.random.pick(&[0.2, 0.5])),
             FaultKind::Delay => {
-                tuning.latency = Some((SCHEDULE_HOP, Micros::from_millis(self.random.pick(&[50, 200, 500]))));
+                change.latency = Some((SCHEDULE_HOP, Micros::from_millis(self.random.pick(&[50, 200, 500]))));
             }
         }
-        self.script.add(ms, Action::Tune(tuning));
+        self.script.add(ms, Action::Tune(change));
     }
 
     fn crash(&mut self, ms: u64) {
@@ -281,7 +281,12 @@ impl Draw {
         let latency = Some((SCHEDULE_HOP, SCHEDULE_HOP));
         self.script.add(
             FAULTS_END_MS,
-            Action::Tune(Tuning { loss: Some(0.0), duplication: Some(0.0), latency, ..Tuning::default() }),
+            Action::Tune(SettingsChange {
+                loss: Some(0.0),
+                duplication: Some(0.0),
+                latency,
+                ..SettingsChange::default()
+            }),
         );
         for nth in 1..=18 {
             let ms = 600 + nth * 280 + self.random.below(280);

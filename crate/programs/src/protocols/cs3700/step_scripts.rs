@@ -9,7 +9,7 @@ use crate::rules::conformance::Check;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::schedule::{SCHEDULE_HOP, START_MS, Schedule};
 use crate::sim::Action::{Crash, Cut, Heal, HealAll, Isolate, Restart};
-use crate::sim::{self, Target, Tuning};
+use crate::sim::{self, SettingsChange, Target};
 
 use super::adapter::FIRST;
 use super::schedules::{FAULTS_END_MS, REPLICAS, drawn, probes};
@@ -105,7 +105,9 @@ impl Scripted {
     /// Holds back all that is sent to the program in this period. A hold takes only the messages in flight, so the
     /// network is slow meanwhile.
     fn hold_incoming(&mut self, from_ms: u64, to_ms: u64) {
-        let latency = |hop| sim::Action::Tune(Tuning { latency: Some((hop, hop)), ..Tuning::default() });
+        let latency = |hop| {
+            sim::Action::Tune(SettingsChange { latency: Some((hop, hop)), ..SettingsChange::default() })
+        };
         self.add(from_ms, latency(Micros::from_millis(101)));
         for ms in (from_ms..=to_ms).step_by(100) {
             self.add(ms, Action::Hold(peers().map(|peer| (peer, FIRST)).collect()));

@@ -5,7 +5,7 @@ use crate::report::words::list;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::like::Like;
 use crate::schedules::schedule::Schedule;
-use crate::sim::{self, Tuning};
+use crate::sim::{self, SettingsChange};
 
 use super::recovery::MAX_RAFT_STATE;
 use super::schedules::{Abilities, Draw, Drawn, FIRST_MS};
@@ -102,7 +102,10 @@ impl Test {
         let mut draw = Draw::new(nth as u64, self.servers, END_MS, abilities.has_versions);
         if self.has(UNRELIABLE) {
             let latency = Some((Micros::from_millis(1), Micros::from_millis(27)));
-            draw.add(0, sim::Action::Tune(Tuning { loss: Some(0.1), latency, ..Tuning::default() }));
+            draw.add(
+                0,
+                sim::Action::Tune(SettingsChange { loss: Some(0.1), latency, ..SettingsChange::default() }),
+            );
         }
         draw.operations(self.clerks);
         let mut ms = FIRST_MS + draw.random.below(1_000);

@@ -5,7 +5,7 @@ use crate::engine::random::Random;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::schedule::{Schedule, is_brief, split_vote, splits_votes};
-use crate::sim::{self, Target, Tuning};
+use crate::sim::{self, SettingsChange, Target};
 
 use super::profile::Part;
 
@@ -126,14 +126,17 @@ impl Draw {
     fn network(&mut self) {
         let (loss, most) = (self.random.pick(&[0.0, 0.1, 0.25]), self.random.pick(&[0, 27, 27, 100, 250]));
         if loss > 0.0 {
-            self.add(0, sim::Action::Tune(Tuning { loss: Some(loss), ..Tuning::default() }));
+            self.add(0, sim::Action::Tune(SettingsChange { loss: Some(loss), ..SettingsChange::default() }));
         }
         if most > 0 {
             let latency = Some((Micros::from_millis(1), Micros::from_millis(most)));
-            self.add(0, sim::Action::Tune(Tuning { latency, ..Tuning::default() }));
+            self.add(0, sim::Action::Tune(SettingsChange { latency, ..SettingsChange::default() }));
         }
         if self.random.below(4) == 0 {
-            self.add(0, sim::Action::Tune(Tuning { duplication: Some(0.2), ..Tuning::default() }));
+            self.add(
+                0,
+                sim::Action::Tune(SettingsChange { duplication: Some(0.2), ..SettingsChange::default() }),
+            );
         }
     }
 

@@ -6,7 +6,7 @@ use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet};
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::schedule::{SPLIT_VOTE_END, START_MS, Schedule, is_brief, split_vote, splits_votes};
-use crate::sim::{self, ClientId, Target, Tuning};
+use crate::sim::{self, ClientId, SettingsChange, Target};
 
 use super::setup::{RawNode, RawNodeOption, RawNodePart};
 
@@ -147,12 +147,14 @@ impl Draw {
         let most = Micros::from_millis(self.random.pick(&[0, 2, 20, 50, if reorders { 150 } else { 0 }]));
         let latency = (most > Micros::ZERO).then_some((if reorders { Micros(1_000) } else { most }, most));
         let duplication = Some(self.random.pick(&[0.0, 0.0, 0.1])).filter(|&share| reorders && share > 0.0);
-        let plain = Tuning::default;
-        for tuning in
-            [Tuning { loss, ..plain() }, Tuning { latency, ..plain() }, Tuning { duplication, ..plain() }]
-        {
-            if tuning != plain() {
-                self.add(0, sim::Action::Tune(tuning));
+        let plain = SettingsChange::default;
+        for change in [
+            SettingsChange { loss, ..plain() },
+            SettingsChange { latency, ..plain() },
+            SettingsChange { duplication, ..plain() },
+        ] {
+            if change != plain() {
+                self.add(0, sim::Action::Tune(change));
             }
         }
     }

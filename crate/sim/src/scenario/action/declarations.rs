@@ -163,7 +163,7 @@ declare! {
     tune { ; raft: RaftChanges, network: NetworkChanges, disk: DiskChanges, asking: ClientChanges,
         workload: WorkloadChanges } read_by tune
         for Anyone(21, "Change settings");
-        (tuning,) = Tune(tuning);
+        (change,) = Tune(change);
 
     /// the replica that the course's grader believes to be the leader crashes
     kill_leader {}

@@ -18,7 +18,7 @@ pub(super) mod values;
 use crate::kv::Op;
 use crate::raft::{Change, NodeId, ReadWay};
 
-use super::{ClientId, ClusterAction, HostFault, Tuning};
+use super::{ClientId, ClusterAction, HostFault, SettingsChange};
 
 #[cfg(test)]
 pub(super) use declarations::DESCRIPTIONS;
@@ -76,7 +76,7 @@ pub enum Action {
     /// Acts on one message in flight.
     Message(MessageId, Handling),
     /// Settings change during the run.
-    Tune(Tuning),
+    Tune(SettingsChange),
     /// An event of the CS 3700 test files.
     Cs3700(Cs3700Event),
     /// The current leader hands over to this replica.
@@ -117,7 +117,7 @@ impl Action {
         match self {
             Self::Host(..) | Self::Cluster(_) => false,
             // Stored tasks to shrink keep such an action, and their submissions do not list it.
-            Self::Tune(tuning) => tuning.ordered.is_none(),
+            Self::Tune(change) => change.ordered.is_none(),
             _ => true,
         }
     }

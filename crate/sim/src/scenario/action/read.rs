@@ -6,7 +6,9 @@ use crate::kv::Op;
 use crate::raft::{NodeId, NodeSet};
 use crate::scenario::limits::{self, ClusterSize};
 use crate::scenario::settings::{COUNT, Kind, ROWS, Row, can_change, of_section};
-use crate::scenario::{ClientId, FaultKind, Layout, LinkSettings, Rate, RoleFault, Tuning, layout_keys};
+use crate::scenario::{
+    ClientId, FaultKind, Layout, LinkSettings, Rate, RoleFault, SettingsChange, layout_keys,
+};
 
 use super::arguments::{self, Client, Delay, Duration, Keys, Period, Replica, Replicas, Role, Speed};
 use super::values::Asked;
@@ -138,12 +140,12 @@ pub fn op(what: Item<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInpu
     Op::from_name(what.word().unwrap_or_default(), |field| limits::stored(object.need(field)?))
 }
 
-pub(super) fn tune(Keys { object, size }: &mut Keys<'_, '_>) -> Result<(Tuning,), BadInput> {
+pub(super) fn tune(Keys { object, size }: &mut Keys<'_, '_>) -> Result<(SettingsChange,), BadInput> {
     let (mut values, mut sync_of) = ([None; COUNT], Vec::new());
     for section in ["raft", "network", "asking", "disk", "workload"] {
         let Some(mut inner) = object.object(section)? else { continue };
         let mut settings: Vec<usize> = of_section(section).collect();
-        // Error messages list a tuning's keys in this order.
+        // Error messages list a settings change's keys in this order.
         settings.sort_by_key(|&nth| if ROWS[nth].key == "pre_vote" { 2 } else { nth });
         for nth in settings {
             let Row { key, kind, .. } = ROWS[nth];
@@ -155,5 +157,5 @@ pub(super) fn tune(Keys { object, size }: &mut Keys<'_, '_>) -> Result<(Tuning,)
         }
         inner.finish()?;
     }
-    Ok((Tuning { sync_of, ..values.into() },))
+    Ok((SettingsChange { sync_of, ..values.into() },))
 }

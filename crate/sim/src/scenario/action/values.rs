@@ -3,10 +3,10 @@
 use crate::json::{Record, list, millis, plain, written};
 use crate::kv::{Op, Text};
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay};
-use crate::scenario::settings::tuning_sections;
+use crate::scenario::settings::changed_sections;
 use crate::scenario::{
     Action, Address, ClientId, FaultKind, FaultTarget, GiveUpReason, Layout, Link, LinkSettings, MessageId,
-    ProgramEvent, Rate, RoleFault, Site, Target, Tuning, layout_keys,
+    ProgramEvent, Rate, RoleFault, SettingsChange, Site, Target, layout_keys,
 };
 
 /// The value of a key.
@@ -224,9 +224,9 @@ impl Value for Asked {
 }
 
 /// Covers all keys of `tune`.
-impl Value for Tuning {
+impl Value for SettingsChange {
     fn write(&self, _: &str, record: &mut Record) {
-        tuning_sections(record, self);
+        changed_sections(record, self);
     }
 }
 

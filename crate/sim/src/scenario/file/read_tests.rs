@@ -6,7 +6,7 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
 use crate::scenario::settings::{ROWS, can_change};
 use crate::scenario::{
     Action, Caption, ClientId, ClientSettings, Cs3700Event, Cue, GraderVersion, Handling, MessageId, Order,
-    Scenario, Target, Tuning, Workload, read_action,
+    Scenario, SettingsChange, Target, Workload, read_action,
 };
 
 fn read(text: &str) -> Scenario {
@@ -395,7 +395,8 @@ fn every_action_is_read() {
     let (s1, s2, s3) = (NodeId(0), NodeId(1), NodeId(2));
     let c1 = ClientId(0);
     let request = |to, op| Action::Request { client: c1, to, op, way: None };
-    let tuning = Tuning { loss: Some(0.5), sync: Some(Micros::from_millis(2)), ..Tuning::default() };
+    let change =
+        SettingsChange { loss: Some(0.5), sync: Some(Micros::from_millis(2)), ..SettingsChange::default() };
     for (text, expected) in [
         (r#"{"do": "crash", "replica": "S1"}"#, Action::Crash(s1)),
         (r#"{"do": "crash", "replica": "S1", "torn": false}"#, Action::Crash(s1)),
@@ -440,23 +441,23 @@ fn every_action_is_read() {
             r#"{"do": "delay", "message": 7, "by_ms": -1.5}"#,
             Action::Message(MessageId(7), Handling::Delay(-1_500)),
         ),
-        (r#"{"do": "tune", "network": {"loss": 0.5}, "disk": {"sync_ms": 2}}"#, Action::Tune(tuning)),
+        (r#"{"do": "tune", "network": {"loss": 0.5}, "disk": {"sync_ms": 2}}"#, Action::Tune(change)),
         (
             r#"{"do": "tune", "raft": {"snapshot_threshold": 9, "snapshot_chunk": 8}, "disk": {"sync_ms_of": {"S2": 3, "S1": null}}}"#,
-            Action::Tune(Tuning {
+            Action::Tune(SettingsChange {
                 snapshot_threshold: Some(9),
                 snapshot_chunk: Some(8),
                 sync_of: vec![(NodeId(0), None), (s2, Some(Micros::from_millis(3)))],
-                ..Tuning::default()
+                ..SettingsChange::default()
             }),
         ),
         (
             r#"{"do": "tune", "raft": {"reads": "lease"}, "asking": {"retry_ms": 0.5, "sessions": true}}"#,
-            Action::Tune(Tuning {
+            Action::Tune(SettingsChange {
                 reads: Some(ReadWay::Lease),
                 retry: Some(Micros(500)),
                 sessions: Some(true),
-                ..Tuning::default()
+                ..SettingsChange::default()
             }),
         ),
         (
@@ -476,7 +477,11 @@ fn every_action_is_read() {
         (r#"{"do": "transfer", "replica": "S2"}"#, Action::Transfer(s2)),
         (
             r#"{"do": "tune", "raft": {"pre_vote": true, "check_quorum": false}}"#,
-            Action::Tune(Tuning { pre_vote: Some(true), check_quorum: Some(false), ..Tuning::default() }),
+            Action::Tune(SettingsChange {
+                pre_vote: Some(true),
+                check_quorum: Some(false),
+                ..SettingsChange::default()
+            }),
         ),
     ] {
         assert_eq!(action(text), expected, "{text}");

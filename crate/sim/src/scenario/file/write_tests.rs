@@ -10,7 +10,7 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 use crate::scenario::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
 use crate::scenario::{
     Action, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
-    Target, Timed, Tuning, Workload, read_action, write_action,
+    SettingsChange, Target, Timed, Workload, read_action, write_action,
 };
 
 const REPLICAS: u8 = 5;
@@ -85,8 +85,8 @@ fn settings() -> impl Strategy<Value = Values> {
     each.prop_map(|values| values.try_into().expect("there is one for each setting"))
 }
 
-fn tunings() -> impl Strategy<Value = Tuning> {
-    (settings(), disks()).prop_map(|(settings, disks)| Tuning {
+fn settings_changes() -> impl Strategy<Value = SettingsChange> {
+    (settings(), disks()).prop_map(|(settings, disks)| SettingsChange {
         // A time of zero stands for the default write time.
         sync_of: disks.into_iter().map(|(id, sync)| (id, Some(sync).filter(|sync| sync.0 > 0))).collect(),
         ..settings.into()
@@ -134,7 +134,7 @@ fn actions() -> impl Strategy<Value = Action> {
             Action::Request { client: ClientId(client), to, op, way }
         }),
         (0..1_u64 << 53, handlings()).prop_map(|(id, handling)| Action::Message(MessageId(id), handling)),
-        tunings().prop_map(Action::Tune),
+        settings_changes().prop_map(Action::Tune),
         cs3700_events().prop_map(Action::Cs3700),
         nodes().prop_map(Action::CrashTorn),
         nodes().prop_map(Action::Compact),

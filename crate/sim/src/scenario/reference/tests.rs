@@ -257,7 +257,7 @@ fn schema_of_section(section: &str, more: &[String]) -> String {
 
 /// The schema of the settings that a tuning can change. A missing key means no change, so there are no
 /// defaults.
-fn schema_of_tuning(section: &str) -> String {
+fn schema_of_settings_change(section: &str) -> String {
     let rows = ROWS.iter().enumerate().filter(|(_, row)| row.section == section);
     let changes = rows.filter(|&(nth, row)| can_change(nth) || matches!(row.kind, Kind::Disks));
     let settings: Vec<_> = changes
@@ -314,7 +314,7 @@ fn schema() -> String {
         keys.join(", "),
         Op::NAMES,
         schema_of_actions(),
-        ["raft", "network", "disk", "asking", "workload"].map(schema_of_tuning).join(", ")
+        ["raft", "network", "disk", "asking", "workload"].map(schema_of_settings_change).join(", ")
     );
     let json = Json::parse(&text).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
     serde_json::to_string_pretty(&json).expect("it can be written") + "\n"

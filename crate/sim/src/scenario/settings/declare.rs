@@ -1,7 +1,7 @@
 //! The macro that turns the rows of settings into tables. Everything else reads these tables.
 
-/// Turns each row into a [`Row`](super::Row), its words and help, a field of [`Tuning`](super::Tuning), and a
-/// [`Place`](super::Place).
+/// Turns each row into a [`Row`](super::Row), its words and help, a field of [`SettingsChange`](super::SettingsChange),
+/// and a [`Place`](super::Place).
 macro_rules! declare {
     (@words) => { Words::NONE };
     (@words $label:literal $words:expr) => { $words.label($label) };
@@ -57,7 +57,7 @@ macro_rules! declare {
 
         /// Settings to change. `None` keeps a setting as it is.
         #[derive(Clone, Debug, Default, PartialEq)]
-        pub struct Tuning {
+        pub struct SettingsChange {
             $($($(
                 #[doc = concat!($label, ": `", stringify!($section), ".", stringify!($key), "` of a scenario file.")]
                 pub $field: Option<$type>,
@@ -67,9 +67,9 @@ macro_rules! declare {
             pub sync_of: Vec<(NodeId, Option<Micros>)>,
         }
 
-        impl Eq for Tuning {}
+        impl Eq for SettingsChange {}
 
-        impl Tuning {
+        impl SettingsChange {
             /// The value of each setting that changes, in the order of [`ROWS`].
             #[must_use]
             pub fn values(&self) -> Values {
@@ -77,16 +77,16 @@ macro_rules! declare {
             }
         }
 
-        impl From<Values> for Tuning {
+        impl From<Values> for SettingsChange {
             fn from(values: Values) -> Self {
-                let mut tuning = Self::default();
+                let mut change = Self::default();
                 let mut values = values.into_iter();
 
                 $($(
                     let _value = values.next().flatten();
-                    $(tuning.$field = _value.and_then(SettingType::of);)?
+                    $(change.$field = _value.and_then(SettingType::of);)?
                 )+)+
-                tuning
+                change
             }
         }
 

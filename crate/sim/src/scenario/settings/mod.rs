@@ -6,7 +6,7 @@
 //!
 //! ```text
 //! /// description in scenarios.md
-//! key_in_files IfChanged Kind(limits) at (where.it.is.stored) => field_of_tuning: Type, "Label in the panel", GROUP;
+//! key_in_files IfChanged Kind(limits) at (where.it.is.stored) => field_of_change: Type, "Label in the panel", GROUP;
 //! ```
 //!
 //! Without `=> …` it cannot change during a run, and the panel does not show it. With `IfChanged` the key is only written
@@ -24,7 +24,7 @@ use crate::raft::{Micros, NodeId, ReadWay};
 pub use storage::{Places, Values};
 pub(crate) use storage::{SettingStructs, rate_and_gets};
 pub use value::{Kind, Place, Row, SettingType, Value, Words, Written};
-pub(crate) use write::{section, tuning_sections};
+pub(crate) use write::{changed_sections, section};
 
 /// Milliseconds in µs.
 const fn ms(time: u32) -> u32 {

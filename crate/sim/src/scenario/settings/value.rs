@@ -69,7 +69,7 @@ pub enum Value {
     Way(ReadWay),
 }
 
-/// Converts the fields of [`Tuning`](super::Tuning) to and from [`Value`].
+/// Converts the fields of [`SettingsChange`](super::SettingsChange) to and from [`Value`].
 pub trait SettingType: Sized {
     /// Converts to a generic setting value.
     fn value(self) -> Value;

@@ -3,14 +3,14 @@
 use crate::json::{Record, millis};
 use crate::raft::{Micros, NodeId};
 
-use super::{Kind, ROWS, Tuning, Values, of_section};
+use super::{Kind, ROWS, SettingsChange, Values, of_section};
 
 /// The keys of the action `tune`.
-pub(crate) fn tuning_sections(record: &mut Record, tuning: &Tuning) {
-    let settings = tuning.values();
+pub(crate) fn changed_sections(record: &mut Record, change: &SettingsChange) {
+    let settings = change.values();
 
     for name in ["raft", "network", "disk", "asking", "workload"] {
-        let section = section(name, &settings, &tuning.sync_of);
+        let section = section(name, &settings, &change.sync_of);
         if !section.is_empty() {
             record.field(name, &section.close());
         }

@@ -45,7 +45,7 @@ impl Cluster {
             Action::HealAll => self.heal_all(),
             Action::Request { client, to, op, way } => self.ask(*client, *to, op.clone(), *way),
             Action::Transfer(_) | Action::Change(_) | Action::Ask { .. } => self.order(action),
-            Action::Tune(tuning) => self.tune(tuning),
+            Action::Tune(change) => self.tune(change),
             Action::Cs3700(event) => self.cs3700_event(*event),
             Action::Host(id, fault) => self.inject_fault(*id, *fault),
             Action::Cluster(action) => self.perform_on_cluster(action),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::Micros;
-use crate::scenario::{Action, ClientSettings, NetworkSettings, Tuning, Workload, write_action};
+use crate::scenario::{Action, ClientSettings, NetworkSettings, SettingsChange, Workload, write_action};
 use crate::sim::replica::Blueprint;
 use crate::trace::record::RecordKind;
 
@@ -14,15 +14,15 @@ use super::setup::Setup;
 #[doc(hidden)]
 impl Cluster {
     #[inline(never)]
-    pub(super) fn tune(&mut self, tuning: &Tuning) {
+    pub(super) fn tune(&mut self, change: &SettingsChange) {
         // Stored runs hash and record the order of messages apart from the other settings.
-        if let Some(ordered) = tuning.ordered {
-            self.transport.hash.mix_bytes(write_action(&Action::Tune(tuning.clone())).as_bytes());
+        if let Some(ordered) = change.ordered {
+            self.transport.hash.mix_bytes(write_action(&Action::Tune(change.clone())).as_bytes());
             if ordered != self.transport.network.keeps_order() {
                 self.record_notice(NoticeKind::Ordered(ordered));
                 self.transport.network.set_ordered(ordered);
             }
-            if *tuning == (Tuning { ordered: Some(ordered), ..Tuning::default() }) {
+            if *change == (SettingsChange { ordered: Some(ordered), ..SettingsChange::default() }) {
                 return;
             }
         }
@@ -32,7 +32,7 @@ impl Cluster {
         let before = self.setup();
         let mut after = before.clone();
         self.changes.add(self.now, before);
-        for (mut place, value) in after.places().into_iter().zip(tuning.values()) {
+        for (mut place, value) in after.places().into_iter().zip(change.values()) {
             place.put(value.unwrap_or_default());
         }
 
@@ -42,23 +42,23 @@ impl Cluster {
             replica.set_settings(&self.blueprint.settings);
         }
         *self.transport.network.settings_mut() = after.network;
-        self.tune_disks(tuning);
+        self.tune_disks(change);
 
-        self.clients.tune(tuning.retry, tuning.sessions);
+        self.clients.tune(change.retry, change.sessions);
         self.refresh_retry_deadline();
-        self.tune_workload(tuning);
+        self.tune_workload(change);
     }
 
-    fn tune_disks(&mut self, tuning: &Tuning) {
-        if let Some(sync) = tuning.sync {
+    fn tune_disks(&mut self, change: &SettingsChange) {
+        if let Some(sync) = change.sync {
             self.blueprint.sync = sync;
             self.blueprint.sync_of.clear();
         }
-        for &(id, sync) in &tuning.sync_of {
+        for &(id, sync) in &change.sync_of {
             self.blueprint.set_sync_of(id, sync);
         }
 
-        if let Some(blocks) = tuning.sync_blocks {
+        if let Some(blocks) = change.sync_blocks {
             let all = self.blueprint.roster.replicas;
             if !self.blueprint.sync_blocks {
                 for replica in &mut self.replicas {
@@ -79,8 +79,8 @@ impl Cluster {
         }
     }
 
-    fn tune_workload(&mut self, tuning: &Tuning) {
-        if tuning.rate.is_none() && tuning.gets.is_none() {
+    fn tune_workload(&mut self, change: &SettingsChange) {
+        if change.rate.is_none() && change.gets.is_none() {
             return;
         }
 
@@ -90,7 +90,7 @@ impl Cluster {
             Workload::Cs3700 { mix, .. } => (0.0, mix),
         };
         let workload =
-            Workload::Steady { rate: tuning.rate.unwrap_or(rate), gets: tuning.gets.unwrap_or(gets) };
+            Workload::Steady { rate: change.rate.unwrap_or(rate), gets: change.gets.unwrap_or(gets) };
 
         self.generator.set_workload(workload, self.now);
         self.refresh_workload_deadline();

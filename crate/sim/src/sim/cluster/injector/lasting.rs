@@ -20,8 +20,8 @@ impl Cluster {
             Action::Isolate(id) => self.keep_cut_where(&|(from, to)| from == *id || to == *id),
             // A partition decides anew about every link.
             Action::Partition(_) => self.keep_cut_where(&|_| true),
-            Action::Tune(tuning) => {
-                let is_set = |id| tuning.sync.is_some() || tuning.sync_of.iter().any(|&(of, _)| of == id);
+            Action::Tune(change) => {
+                let is_set = |id| change.sync.is_some() || change.sync_of.iter().any(|&(of, _)| of == id);
                 self.injector.plan.retain(
                     |planned| !matches!(planned.repair(), Some(&Repair::ResetDisk(id, _)) if is_set(id)),
                 );

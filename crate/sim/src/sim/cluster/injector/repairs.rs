@@ -1,7 +1,7 @@
 //! Injects a single fault, and undoes it later. Where faults overlap, a repair does not end the other one early.
 
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{FaultKind, FaultTarget, HostFault, Link, Tuning};
+use crate::scenario::{FaultKind, FaultTarget, HostFault, Link, SettingsChange};
 use crate::sim::cluster::Cluster;
 use crate::sim::replica::Replica;
 
@@ -82,7 +82,7 @@ impl Cluster {
     }
 
     fn set_disk(&mut self, id: NodeId, sync: Option<Micros>) {
-        self.tune(&Tuning { sync_of: vec![(id, sync)], ..Tuning::default() });
+        self.tune(&SettingsChange { sync_of: vec![(id, sync)], ..SettingsChange::default() });
     }
 
     fn plan_repair(&mut self, after: Option<Micros>, repair: Repair) {
