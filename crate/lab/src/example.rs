@@ -3,7 +3,7 @@
 //! The student's timeouts decide who leads and when. So a script grows one action at a time: each wait plays the script
 //! so far, until the call that it waits for.
 
-use playground_programs::engine::action::{Timed, get, put};
+use playground_programs::engine::action::{TimedAction, get, put};
 use playground_programs::protocols::AnyProtocol;
 use playground_programs::protocols::cs3700::Course;
 use playground_programs::schedules::schedule::Schedule;
@@ -129,7 +129,7 @@ struct Script<'a> {
     step: Step,
     start: Start<'a>,
     seed: u64,
-    actions: Vec<Timed>,
+    actions: Vec<TimedAction>,
     /// The time of the last action or awaited call, in µs.
     now: u64,
 }
@@ -137,7 +137,7 @@ struct Script<'a> {
 impl Script<'_> {
     fn add(&mut self, action: Action) {
         self.now += PAUSE;
-        self.actions.push(Timed { at: Micros(self.now), action: action.into() });
+        self.actions.push(TimedAction { at: Micros(self.now), action: action.into() });
     }
 
     /// Returns the replica of the next such call.

@@ -8,7 +8,9 @@ use serde::Serialize;
 use crate::check::Checker;
 use crate::kv::Op;
 use crate::raft::{LogIndex, Micros, Node, NodeId, Role, Settings};
-use crate::sim::{Action, Caption, ClientId, Cluster, Cue, Run, Scenario, SettingsChange, Target, Timed};
+use crate::sim::{
+    Action, Caption, ClientId, Cluster, Cue, Run, Scenario, SettingsChange, Target, TimedAction,
+};
 
 use super::drawing::{Puzzle, default_name};
 use super::history::{History, Step};
@@ -169,7 +171,7 @@ impl Writer {
     }
 
     fn act(&mut self, action: Action) {
-        let timed = Timed { at: self.now, action };
+        let timed = TimedAction { at: self.now, action };
         self.scenario.script.push(timed.clone());
         self.run.enqueue(timed);
     }

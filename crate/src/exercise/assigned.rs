@@ -4,7 +4,7 @@
 //! it about the submission, so the two always agree.
 
 use crate::json::{BadInput, Json};
-use crate::sim::Timed;
+use crate::sim::TimedAction;
 
 use super::bug::Hunt;
 use super::predict::Prediction;
@@ -37,7 +37,7 @@ pub(super) trait AssignedExercise {
     }
 
     /// That run with the student's actions so far.
-    fn played<'a>(&self, run: &'a Schedule, actions: Vec<Timed>) -> Played<'a> {
+    fn played<'a>(&self, run: &'a Schedule, actions: Vec<TimedAction>) -> Played<'a> {
         Played::new(run, actions)
     }
 

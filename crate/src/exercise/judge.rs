@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::json::{BadInput, Item, Json};
 use crate::raft::NodeId;
-use crate::sim::{Action, Timed};
+use crate::sim::{Action, TimedAction};
 
 use super::Exercise;
 use super::assigned::{AssignmentSecrets, Judged, Stop, seed_of};
@@ -375,9 +375,9 @@ fn parsed(text: &str) -> Result<Json, Stop> {
 }
 
 /// Summarizes the actions by name and replica, without times.
-fn sequence(actions: &[Timed]) -> String {
+fn sequence(actions: &[TimedAction]) -> String {
     let named = |ids: &[NodeId]| ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-    let short = |timed: &Timed| {
+    let short = |timed: &TimedAction| {
         let names = match &timed.action {
             Action::Partition(groups) => {
                 groups.iter().map(|group| named(group)).collect::<Vec<_>>().join(" | ")

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::action::{ACTIONS, Declared};
-use crate::sim::{Action, Target, Timed};
+use crate::sim::{Action, Target, TimedAction};
 
 use super::Budget;
 use super::count::{Parts, first_too_many, least};
@@ -58,11 +58,11 @@ impl Permits {
     /// Each action counts towards one permit that covers it, or once towards each of several that together
     /// cover its links. Actions exceed the permits only if no assignment fits (`count.rs`).
     #[must_use]
-    pub fn refuse(&self, actions: &[Timed], budget: Budget) -> Option<Refusal> {
+    pub fn refuse(&self, actions: &[TimedAction], budget: Budget) -> Option<Refusal> {
         let parts: Vec<_> = actions.iter().map_while(|timed| self.parts(&timed.action)).collect();
         let most: Vec<_> = self.0.iter().map(|permit| permit.most.unwrap_or(usize::MAX)).collect();
         let too_many = first_too_many(&most, &parts);
-        for (index, Timed { at, action }) in actions.iter().enumerate() {
+        for (index, TimedAction { at, action }) in actions.iter().enumerate() {
             let refusal = |how: &str, allowed: String, over_budget: bool| {
                 let wrong = format!("action {} ({} at {} ms) is {how}", index + 1, word(action), millis(*at));
                 Some(Refusal { wrong, allowed, over_budget })
@@ -145,8 +145,9 @@ impl Permits {
 }
 
 /// Refuses the first action that comes before the exercise starts.
-pub(super) fn refuse_early(actions: &[Timed], start: Micros) -> Option<Refusal> {
-    let (index, Timed { at, action }) = actions.iter().enumerate().find(|(_, timed)| timed.at < start)?;
+pub(super) fn refuse_early(actions: &[TimedAction], start: Micros) -> Option<Refusal> {
+    let (index, TimedAction { at, action }) =
+        actions.iter().enumerate().find(|(_, timed)| timed.at < start)?;
     Some(Refusal {
         wrong: format!("action {} ({} at {} ms) is too early", index + 1, word(action), millis(*at)),
         allowed: format!("only actions from {} ms on", millis(start)),
@@ -195,7 +196,7 @@ pub(super) fn word(action: &Action) -> &'static str {
 }
 
 /// The time of the last action.
-pub(super) fn last_of(actions: &[Timed]) -> Micros {
+pub(super) fn last_of(actions: &[TimedAction]) -> Micros {
     actions.iter().map(|timed| timed.at).max().unwrap_or_default()
 }
 
@@ -213,7 +214,7 @@ mod tests {
     use proptest::prelude::*;
 
     use crate::json::{Item, Json};
-    use crate::scenario::{ClusterSize, read_timed};
+    use crate::scenario::{ClusterSize, read_timed_actions};
 
     use super::*;
 
@@ -221,7 +222,7 @@ mod tests {
     fn refusal(permits: &Permits, actions: &[String]) -> Option<Refusal> {
         let timed = |action: &String| {
             let json = Json::parse(&format!(r#"{{ "at_ms": 1, {action} }}"#)).expect("it is JSON");
-            read_timed(Item::root(&json, "action"), ClusterSize { replicas: 4, clients: 1 })
+            read_timed_actions(Item::root(&json, "action"), ClusterSize { replicas: 4, clients: 1 })
                 .expect("it is right")
         };
         let budget = Budget { actions: 9, time: Micros(1_000) };

@@ -5,8 +5,8 @@ use serde::Deserialize;
 use crate::json::derived::prose;
 use crate::json::{BadInput, Item, Json, Object, Unit, written};
 use crate::raft::{Micros, Rule};
-use crate::scenario::{ClusterSize, election_timeout, heartbeat, read_timed, rule};
-use crate::sim::Timed;
+use crate::scenario::{ClusterSize, election_timeout, heartbeat, read_timed_actions, rule};
+use crate::sim::TimedAction;
 
 use super::engine::engine;
 use super::permits::in_ms;
@@ -86,7 +86,7 @@ pub enum Work {
     /// actions.
     Actions {
         /// In the order of time.
-        actions: Vec<Timed>,
+        actions: Vec<TimedAction>,
         /// When the run ends.
         until: Micros,
         /// The rule that the student names.
@@ -156,13 +156,14 @@ impl Work {
     }
 }
 
-fn actions(object: &mut Object<'_>, size: ClusterSize) -> Result<Vec<Timed>, BadInput> {
+fn actions(object: &mut Object<'_>, size: ClusterSize) -> Result<Vec<TimedAction>, BadInput> {
     let list = object.need("actions")?;
     let items = list.items()?;
     if items.len() > MAX_ACTIONS {
         return Err(list.complaint(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
     }
-    let actions: Vec<Timed> = items.map(|item| read_timed(item, size)).collect::<Result<_, _>>()?;
+    let actions: Vec<TimedAction> =
+        items.map(|item| read_timed_actions(item, size)).collect::<Result<_, _>>()?;
     Ok(crate::scenario::in_order(actions))
 }
 

@@ -2,7 +2,7 @@
 
 use raft_playground::raft::{LogIndex, Message, Micros, NodeId, Payload};
 use raft_playground::sim::{
-    Action, Body, ClientId, Cluster, Record, Replica, Reply, Run, Scenario, Target, Timed, Watcher,
+    Action, Body, ClientId, Cluster, Record, Replica, Reply, Run, Scenario, Target, TimedAction, Watcher,
 };
 
 use super::trial::{Trial, put};
@@ -239,7 +239,7 @@ fn each_byte_of_a_command_goes_to_each_follower_once() {
     let put = |nth: u64| put("x", &"v".repeat(1_000 * nth as usize));
     let asks = |nth| {
         let action = Action::Request { client: ClientId(0), to: Target::Leader, op: put(nth), way: None };
-        Timed { at: Micros::from_millis(1_000 + 10 * nth), action }
+        TimedAction { at: Micros::from_millis(1_000 + 10 * nth), action }
     };
     let mut scenario = Scenario { replicas: 5, script: (1..=10).map(asks).collect(), ..Scenario::default() };
     // If messages overtake each other, a follower refuses the early ones and they are resent.

@@ -2,7 +2,7 @@
 
 use raft_playground::check::{Checker, Invariant};
 use raft_playground::raft::{LogIndex, Micros, Rule, Rules};
-use raft_playground::sim::{Action, Cluster, Reply, Run, Scenario, Timed};
+use raft_playground::sim::{Action, Cluster, Reply, Run, Scenario, TimedAction};
 
 use super::trial::{Trial, put, s};
 
@@ -170,15 +170,15 @@ fn restarted_after_a_torn_write(seed: u64) -> (u64, Vec<u64>) {
     scenario.raft.election_timeout_least = Micros::from_millis(10_000);
     scenario.raft.election_timeout_most = Micros::from_millis(20_000);
     scenario.sync_of = vec![(s(3), Micros::from_millis(40))];
-    let at = |millis, action| Timed { at: Micros::from_millis(millis), action };
+    let at = |millis, action| TimedAction { at: Micros::from_millis(millis), action };
     scenario.script =
         vec![at(0, Action::Isolate(s(3))), at(10, Action::TimeOut(s(1))), at(500, Action::HealAll)];
     let mut run = Run::new(&scenario, ());
     let writes = |cluster: &Cluster| cluster.replica(s(3)).expect("there is S3").disk().unsynced() > 0;
     assert!(run.run_until_that(Micros::from_millis(2_000), writes), "seed {seed}: S3 hears of nothing");
     let now = run.cluster().now();
-    run.enqueue(Timed { at: now, action: Action::CrashTorn(s(3)) });
-    run.enqueue(Timed { at: now.after(Micros(1)), action: Action::Restart(s(3)) });
+    run.enqueue(TimedAction { at: now, action: Action::CrashTorn(s(3)) });
+    run.enqueue(TimedAction { at: now.after(Micros(1)), action: Action::Restart(s(3)) });
     run.run_until(now.after(Micros(1)));
     let (hard_state, log) = run.cluster().replica(s(3)).expect("there is S3").disk().durable();
     (hard_state.term.0, log.from(LogIndex(1)).map(|entry| entry.term.0).collect())

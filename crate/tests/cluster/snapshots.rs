@@ -4,7 +4,7 @@ use raft_playground::raft::{Change, Event, LogIndex, Micros, NodeId, NodeSet, Pa
 use raft_playground::scenario::read_action;
 use raft_playground::sim::{
     Action, ClientId, Cluster, Record, RecordKind, Replica, Reply, Run, Scenario, SettingsChange, Target,
-    Timed, Watcher,
+    TimedAction, Watcher,
 };
 
 use super::trial::{Trial, put, s};
@@ -65,10 +65,10 @@ fn a_leaders_progress_shows_a_snapshot_in_flight() {
 }
 
 /// Starts this many requests per second, after one second for the election.
-fn load(rate: f64) -> Timed {
+fn load(rate: f64) -> TimedAction {
     let action =
         Action::Tune(SettingsChange { rate: Some(rate), gets: Some(0.5), ..SettingsChange::default() });
-    Timed { at: Micros::from_millis(1_000), action }
+    TimedAction { at: Micros::from_millis(1_000), action }
 }
 
 /// The longest log, of a node or on a disk, that was ever seen after an event.
@@ -413,7 +413,7 @@ fn a_replica_is_added_under_load_though_its_snapshot_takes_longer_than_the_next_
     let put = |key: u64| {
         let op = put(&format!("k{key}"), &"v".repeat(3_000));
         let action = Action::Request { client: ClientId(0), to: Target::Leader, op, way: None };
-        Timed { at: Micros::from_millis(500 + key), action }
+        TimedAction { at: Micros::from_millis(500 + key), action }
     };
     scenario.script = (0..100).map(put).chain([load(200.0)]).collect();
     let mut trial = Trial::new(&scenario);

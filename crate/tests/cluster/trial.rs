@@ -4,7 +4,7 @@ use raft_playground::check::Checker;
 use raft_playground::kv::Op;
 use raft_playground::raft::{Micros, Node, NodeId, Role};
 use raft_playground::sim::{
-    Action, ClientId, ClientOperation, Cluster, Link, Replica, Reply, Run, Scenario, Target, Timed,
+    Action, ClientId, ClientOperation, Cluster, Link, Replica, Reply, Run, Scenario, Target, TimedAction,
 };
 
 /// The replica that the paper calls S`number`.
@@ -57,7 +57,7 @@ impl Trial {
 
     /// Applies an action now.
     pub(crate) fn does(&mut self, action: Action) -> &mut Self {
-        self.run.enqueue(Timed { at: self.now, action });
+        self.run.enqueue(TimedAction { at: self.now, action });
         self.runs(0)
     }
 

@@ -9,7 +9,7 @@ use raft_playground::check::linearizability::{BUDGET, Call, History, HistoryVerd
 use raft_playground::cs3700::read_any;
 use raft_playground::raft::{Micros, Rules};
 use raft_playground::scenario::read_action;
-use raft_playground::sim::{Run, Scenario, Timed};
+use raft_playground::sim::{Run, Scenario, TimedAction};
 
 /// How long a scenario without an end is run.
 const WITHOUT_END: Micros = Micros(3_000_000);
@@ -94,11 +94,11 @@ fn last_get(scenario: &Scenario) -> Vec<usize> {
 }
 
 /// The script with a get of C2 in it.
-fn with_a_get(scenario: &Scenario, at: Micros) -> Vec<Timed> {
+fn with_a_get(scenario: &Scenario, at: Micros) -> Vec<TimedAction> {
     let get = r#"{"do": "request", "client": "C2", "to": "leader", "op": "get", "key": "x"}"#;
     let action = read_action(get, scenario.replicas, scenario.clients).expect("it reads");
     let mut script = scenario.script.clone();
-    script.insert(script.partition_point(|timed| timed.at <= at), Timed { at, action });
+    script.insert(script.partition_point(|timed| timed.at <= at), TimedAction { at, action });
     script
 }
 

@@ -1,6 +1,6 @@
 //! What each protocol says about its course's tests.
 
-use crate::engine::action::{Action, Timed};
+use crate::engine::action::{Action, TimedAction};
 use crate::raft::{Micros, NodeId};
 use crate::rules::bugs::Bug;
 use crate::rules::finding::{Finding, Kind};
@@ -19,7 +19,8 @@ use super::rawnode::RawNode;
 fn in_tests_of(protocol: &dyn Protocol, kinds: &[Kind], actions: &[(u64, Action)]) -> InTests {
     let mut findings = kinds.iter().map(|kind| Finding::new(Micros::ZERO, NodeId(0), kind.clone(), None));
     let bug = Bug { finding: findings.next().unwrap(), followers: findings.collect(), log_lost_at: None };
-    let timed = |(ms, action): &(u64, Action)| Timed { at: Micros::from_millis(*ms), action: action.clone() };
+    let timed =
+        |(ms, action): &(u64, Action)| TimedAction { at: Micros::from_millis(*ms), action: action.clone() };
     let schedule = Schedule::new(1, 5, actions.iter().map(timed).collect());
     protocol.in_tests(&bug.report(&protocol.wording(5).unwrap().names), &schedule).unwrap()
 }
@@ -93,9 +94,10 @@ fn only_the_faults_before_a_bug_count_and_each_course_has_its_own() {
     use Likelihood::{NoFault, OtherFaults, TestFaults};
     let actions =
         [sim::Action::Crash(NodeId(0)), sim::Action::Restart(NodeId(0)), sim::Action::Isolate(NodeId(1))];
-    let mut script =
-        Vec::from_iter((1..).zip(actions).map(|(at, one)| Timed { at: Micros(at), action: one.into() }));
-    script.push(Timed { at: Micros(4), action: Action::Hold(Vec::new()) });
+    let mut script = Vec::from_iter(
+        (1..).zip(actions).map(|(at, one)| TimedAction { at: Micros(at), action: one.into() }),
+    );
+    script.push(TimedAction { at: Micros(4), action: Action::Hold(Vec::new()) });
     let schedule = Schedule::new(1, 5, script);
     let until =
         |at, protocol: &dyn Protocol| Faults::until(Micros(at), &schedule, &protocol.conditions(&schedule));

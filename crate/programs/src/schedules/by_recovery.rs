@@ -1,6 +1,6 @@
 //! The ending of a trial whose run has a recovery. That begins when the targeted run is done.
 
-use crate::engine::action::Timed;
+use crate::engine::action::TimedAction;
 use crate::rules::finding::Finding;
 use crate::run::Run;
 
@@ -30,7 +30,7 @@ pub fn observed_outcome(run: &Run) -> TrialOutcome {
 }
 
 impl Ending for ByRecovery {
-    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, _: bool) -> Vec<Timed> {
+    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, _: bool) -> Vec<TimedAction> {
         if targeted.is_done {
             run.begin_recovery();
         }

@@ -1,6 +1,6 @@
 //! A schedule: a seed, a cluster's size, and a list of actions or a case to build.
 
-use crate::engine::action::{Timed, write_script};
+use crate::engine::action::{TimedAction, write_script};
 use crate::raft::{Micros, NodeSet};
 use crate::run::RunSetup;
 use crate::sim::Action;
@@ -27,11 +27,11 @@ pub const fn splits_votes(nth: usize) -> bool {
 
 /// Keeps all replicas apart until each has voted for itself. This has to be the first election: later, the former leader
 /// would come back as a follower, and its timeout would end the split.
-pub fn split_vote(replicas: u8) -> Vec<Timed> {
+pub fn split_vote(replicas: u8) -> Vec<TimedAction> {
     let alone = NodeSet::first(replicas).iter().map(|id| vec![id]).collect();
     vec![
-        Timed { at: Micros::ZERO, action: Action::Partition(alone).into() },
-        Timed { at: SPLIT_VOTE_END, action: Action::HealAll.into() },
+        TimedAction { at: Micros::ZERO, action: Action::Partition(alone).into() },
+        TimedAction { at: SPLIT_VOTE_END, action: Action::HealAll.into() },
     ]
 }
 
@@ -42,13 +42,13 @@ pub const SPLIT_VOTE_END: Micros = Micros(4_000_000);
 pub struct Schedule {
     pub seed: u64,
     pub replicas: u8,
-    pub script: Vec<Timed>,
+    pub script: Vec<TimedAction>,
     /// The case whose targeted run has made the script, or is to make it if the script is empty.
     pub case: Option<Case>,
 }
 
 impl Schedule {
-    pub const fn new(seed: u64, replicas: u8, script: Vec<Timed>) -> Self {
+    pub const fn new(seed: u64, replicas: u8, script: Vec<TimedAction>) -> Self {
         Self { seed, replicas, script, case: None }
     }
 

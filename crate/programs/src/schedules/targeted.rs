@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
-use crate::engine::action::{Action, Timed, put};
+use crate::engine::action::{Action, TimedAction, put};
 use crate::engine::random::Random;
 use crate::engine::rpc::{Command, RpcKind};
 use crate::observe::history::Operation;
@@ -63,7 +63,7 @@ pub struct Moment<'a> {
     pub run: &'a Run,
     /// The messages since the last look.
     sent: &'a [Sent],
-    actions: Vec<Timed>,
+    actions: Vec<TimedAction>,
 }
 
 impl Deref for Moment<'_> {
@@ -99,7 +99,7 @@ impl TargetedRun {
     }
 
     /// Looks at the run at the end of a moment, and returns the actions that it adds.
-    pub fn look(&mut self, run: &Run, sent: &[Sent]) -> Vec<Timed> {
+    pub fn look(&mut self, run: &Run, sent: &[Sent]) -> Vec<TimedAction> {
         for (id, since) in run.observer.names.all().iter().zip(&mut self.leads_since) {
             let last = sent.iter().rfind(|sent| sent.from == id.into()).map(|sent| sent.message.as_ref());
             let leads = run.adapter.leads(id, last, &run.observer).unwrap_or(since.is_some());
@@ -140,7 +140,7 @@ impl Moment<'_> {
     }
 
     pub fn add(&mut self, action: Action) -> bool {
-        self.actions.push(Timed { at: self.run.now, action });
+        self.actions.push(TimedAction { at: self.run.now, action });
         true
     }
 
@@ -221,7 +221,7 @@ impl Moment<'_> {
             let anyone = NodeId((nth as usize / 2 % self.all().len()) as u8);
             let to = Target::Replica(if is_served || nth % 2 == 0 { self.targets.old } else { anyone });
             self.actions
-                .push(Timed { at, action: put(0, to, &format!("k{nth}"), &format!("v{nth}")).into() });
+                .push(TimedAction { at, action: put(0, to, &format!("k{nth}"), &format!("v{nth}")).into() });
         }
         false
     }

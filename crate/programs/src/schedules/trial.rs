@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use serde::{Deserialize, Serialize};
 
-use crate::engine::action::{Stamped, Timed, read_script, write_script};
+use crate::engine::action::{Stamped, TimedAction, read_script, write_script};
 use crate::engine::process::{Cause, ProcessCall};
 use crate::engine::work::{Excess, Work};
 use crate::json::BadInput;
@@ -141,7 +141,7 @@ pub struct SignsOfLife {
 /// How a protocol ends a trial: how it tests that the cluster recovers, and what counts as a finding.
 pub trait Ending {
     /// The targeted run has looked at a moment. Returns further actions; `is_idle` says that no others are waiting.
-    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, is_idle: bool) -> Vec<Timed>;
+    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, is_idle: bool) -> Vec<TimedAction>;
 
     /// `is_targeting` is none without a targeted run.
     fn is_decided(&self, run: &Run, plan: &TrialPlan, _is_targeting: Option<bool>) -> bool {
@@ -172,8 +172,8 @@ pub struct Trial {
     pub plan: TrialPlan,
     pub targeted: Option<TargetedRun>,
     ending: Box<dyn Ending>,
-    script: VecDeque<Timed>,
-    done: Vec<Timed>,
+    script: VecDeque<TimedAction>,
+    done: Vec<TimedAction>,
     /// The last moment that the targeted run has seen.
     looked: Option<Micros>,
     has_played: bool,

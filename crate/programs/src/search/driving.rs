@@ -1,7 +1,7 @@
 //! Tries to drive a broken rule to a consequence. Right after the finding, each possible majority has to go on alone, so
 //! that a wrong log or vote gets to decide an election.
 
-use crate::engine::action::{Action, Timed};
+use crate::engine::action::{Action, TimedAction};
 use crate::raft::{Micros, NodeId};
 use crate::report::findings::BugReport;
 use crate::schedules::cases::FaultKind;
@@ -78,7 +78,7 @@ fn split(original: &Candidate, at: u64, minority: u32) -> Candidate {
     script.retain(|timed| timed.at.0 < at);
     let (few, most): (Vec<_>, Vec<_>) =
         (0..original.schedule.replicas).map(NodeId).partition(|id| minority & (1 << id.0) != 0);
-    let mut add = |after: u64, action: Action| script.push(Timed { at: Micros(at + after), action });
+    let mut add = |after: u64, action: Action| script.push(TimedAction { at: Micros(at + after), action });
     add(0, sim::Action::HealAll.into());
     add(0, sim::Action::Partition(vec![few, most.clone()]).into());
     let commands = COMMANDS_AFTER.into_iter().flat_map(|after| most.iter().map(move |&to| (after, to)));

@@ -10,7 +10,7 @@ use crate::logs::{Log, shared_by_electable};
 use crate::past::{self, CONFLICTS, Past};
 use crate::raft::{Micros, NodeId};
 use crate::run::logs_of;
-use crate::sim::{Action, ClientId, Cluster, Run, Scenario, Target, Timed};
+use crate::sim::{Action, ClientId, Cluster, Run, Scenario, Target, TimedAction};
 use crate::{Puzzle, rules, safety, solve};
 
 /// A run with crashes, partitions, and messages that are lost, duplicated and reordered.
@@ -31,7 +31,7 @@ fn scenario(seed: u64) -> Scenario {
         at = at.after(Micros::from_millis(below(100).into()));
         scenario
             .script
-            .extend([Action::HealAll, Action::TimeOut(candidate)].map(|action| Timed { at, action }));
+            .extend([Action::HealAll, Action::TimeOut(candidate)].map(|action| TimedAction { at, action }));
         at = at.after(Micros(2 * scenario.network.latency_most.0));
         for _ in 0..6 {
             at = at.after(Micros::from_millis(below(20).into()));
@@ -46,7 +46,7 @@ fn scenario(seed: u64) -> Scenario {
                     Action::Request { client: ClientId(0), to: Target::Replica(candidate), op, way: None }
                 }
             };
-            scenario.script.push(Timed { at, action });
+            scenario.script.push(TimedAction { at, action });
         }
     }
     scenario.end = Some(at);

@@ -6,7 +6,8 @@
 use crate::json::{BadInput, Item, Json, Object, Unit, plain};
 use crate::raft::Micros;
 use crate::scenario::{
-    self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, Timed, Workload, cs3700_event, in_order,
+    self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, TimedAction, Workload, cs3700_event,
+    in_order,
 };
 use crate::sim::Action;
 
@@ -156,7 +157,7 @@ fn read_events(
     events: Item<'_>,
     workload: &Workload,
     warnings: &mut Vec<String>,
-) -> Result<Vec<Timed>, BadInput> {
+) -> Result<Vec<TimedAction>, BadInput> {
     let (start, longest) = match *workload {
         Workload::Cs3700 { start_wait, lifetime, .. } => (start_wait, lifetime),
         Workload::Steady { .. } => (Micros::ZERO, Micros::ZERO),
@@ -169,7 +170,7 @@ fn read_events(
             return Err(kind.refused("kill_leader, kill_non_leader, part_easy, part_hard or part_end"));
         };
         let at = object.need("time")?.time(Unit::S, Micros::ZERO, longest)?;
-        script.push(Timed { at: start.after(at), action: Action::Cs3700(event) });
+        script.push(TimedAction { at: start.after(at), action: Action::Cs3700(event) });
         object.finish_with_warning(warnings);
     }
     Ok(in_order(script))
@@ -297,8 +298,8 @@ mod tests {
         assert_eq!(
             scenario.script,
             [
-                Timed { at: seconds(3 + 8), action: Action::Cs3700(Cs3700Event::KillLeader) },
-                Timed { at: seconds(3 + 20), action: Action::Cs3700(Cs3700Event::PartEnd) },
+                TimedAction { at: seconds(3 + 8), action: Action::Cs3700(Cs3700Event::KillLeader) },
+                TimedAction { at: seconds(3 + 20), action: Action::Cs3700(Cs3700Event::PartEnd) },
             ]
         );
         assert_eq!(

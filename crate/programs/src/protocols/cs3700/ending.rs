@@ -1,6 +1,6 @@
 //! Ends a trial in the CS 3700 protocol: after the faults, clients ask every replica.
 
-use crate::engine::action::{Action, Timed, put};
+use crate::engine::action::{Action, TimedAction, put};
 use crate::engine::process::ProcessCall;
 use crate::engine::traffic::STORM;
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -45,7 +45,7 @@ impl ByRequests {
     }
 
     /// Steady requests go to the leader and the others in turn.
-    fn steady_request(&mut self, run: &Run, targeted: &TargetedRun) -> Timed {
+    fn steady_request(&mut self, run: &Run, targeted: &TargetedRun) -> TimedAction {
         self.steady_requests += 1;
         let (nth, count) = (self.steady_requests, run.observer.names.replicas.len());
         // Requests that follow redirects would pile up to a storm while nobody leads.
@@ -56,12 +56,12 @@ impl ByRequests {
         } else {
             put(1, to, STEADY_KEY, &format!("w{nth}")).into()
         };
-        Timed { at: run.now.after(REQUEST_INTERVAL), action }
+        TimedAction { at: run.now.after(REQUEST_INTERVAL), action }
     }
 }
 
 impl Ending for ByRequests {
-    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, is_idle: bool) -> Vec<Timed> {
+    fn after_look(&mut self, run: &mut Run, targeted: &TargetedRun, is_idle: bool) -> Vec<TimedAction> {
         if targeted.is_done {
             let up = run.observer.names.all().without(run.observer.down);
             let Some(end) = &mut self.brief_faults_end else { return probes(run.now, up).collect() };

@@ -1,6 +1,6 @@
 //! Schedules like those of the CS 3700 tests.
 
-use crate::engine::action::{Timed, put};
+use crate::engine::action::{TimedAction, put};
 use crate::engine::random::Random;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::words::list;
@@ -54,7 +54,7 @@ pub fn nth(like: &Like, nth: usize, among_ours: bool, unput_keys: bool) -> Sched
     let seed = 1 + nth as u64;
     let (mut schedule, mut random) = (drawn(seed, among_ours, &[]), Random::new(!seed));
     let mut add = |ms, action: Action| {
-        schedule.script.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        schedule.script.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     };
     // Among our replicas, the first one is the program and has to stay up.
     let mut mortal = Vec::from_iter(NodeSet::first(REPLICAS).iter().skip(among_ours.into()));

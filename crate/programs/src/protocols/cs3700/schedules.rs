@@ -1,7 +1,7 @@
 //! Random schedules of faults and requests for programs. The steps of "Write Raft" are judged by them, so the
 //! schedule of a seed must never change.
 
-use crate::engine::action::{self, Timed, get, put};
+use crate::engine::action::{self, TimedAction, get, put};
 use crate::engine::random::Random;
 use crate::kv::Op;
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -55,7 +55,7 @@ pub fn drawn_for(size: u8, seed: u64, among_ours: bool, faults: &[FaultKind]) ->
 /// Gives values that the monitor can tell from other numbers in an entry. Like CS 3700, it asks for no key
 /// that nobody has put, unless `unput_keys` says so.
 pub fn for_monitor(mut schedule: Schedule, unput_keys: bool) -> Schedule {
-    for Timed { action, .. } in &mut schedule.script {
+    for TimedAction { action, .. } in &mut schedule.script {
         match action {
             action::Action::Scenario(Action::Request { op: Op::Put { value, .. }, .. }) => {
                 *value = format!("v{value}").as_str().into();
@@ -81,8 +81,8 @@ pub fn brief(mut schedule: Schedule) -> Schedule {
 }
 
 /// Gets that may show what the faults have done. A cluster need not answer so soon.
-pub fn brief_probes(faults_end: Micros, up: NodeSet) -> impl Iterator<Item = Timed> {
-    up.iter().map(move |id| Timed {
+pub fn brief_probes(faults_end: Micros, up: NodeSet) -> impl Iterator<Item = TimedAction> {
+    up.iter().map(move |id| TimedAction {
         at: faults_end.after(Micros::from_millis(BRIEF_PROBES_MS)),
         action: action::Action::GetAfterPut { to: Target::Replica(id), key: "x".into() },
     })
@@ -104,12 +104,12 @@ pub fn probe() -> TrialPlan {
 }
 
 /// The requests that show whether a cluster has recovered, if nothing disturbs it from `faults_end` on.
-pub fn probes(faults_end: Micros, up: NodeSet) -> impl Iterator<Item = Timed> {
+pub fn probes(faults_end: Micros, up: NodeSet) -> impl Iterator<Item = TimedAction> {
     PROBES_MS.into_iter().flat_map(move |ms| {
         let gets =
             up.iter().map(|id| action::Action::GetAfterPut { to: Target::Replica(id), key: "x".into() });
         let actions = gets.chain([put(1, Target::Leader, "z", &format!("v{ms}")).into()]);
-        actions.map(move |action| Timed {
+        actions.map(move |action| TimedAction {
             at: faults_end.after(Micros::from_millis(ms - FAULTS_END_MS)),
             action,
         })
@@ -155,11 +155,11 @@ fn replicas() -> impl Iterator<Item = NodeId> {
 
 /// Times are in ms.
 #[derive(Default)]
-struct Script(Vec<Timed>);
+struct Script(Vec<TimedAction>);
 
 impl Script {
     fn add(&mut self, ms: u64, action: Action) {
-        self.0.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        self.0.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     }
 
     fn get(&mut self, ms: u64, to: Target, key: &str) {
@@ -170,7 +170,7 @@ impl Script {
         self.add(ms, put(client, to, key, &value.to_string()));
     }
 
-    fn in_order(mut self) -> Vec<Timed> {
+    fn in_order(mut self) -> Vec<TimedAction> {
         self.0.sort_by_cached_key(|timed| timed.at);
         self.0
     }

@@ -33,7 +33,7 @@ use super::schedules::{self, REPLICAS};
 use super::step_scripts::of_step;
 use super::symptoms::{TESTER, symptom};
 use super::timer::Timer;
-use crate::engine::action::Timed;
+use crate::engine::action::TimedAction;
 use crate::kv::Op;
 use crate::schedules::like::Like;
 
@@ -236,7 +236,7 @@ impl Protocol for Course {
     }
 
     fn conditions(&self, schedule: &Schedule) -> Conditions {
-        let is_get = |timed: &Timed| {
+        let is_get = |timed: &TimedAction| {
             matches!(timed.action.of_scenario(), Some(Action::Request { op: Op::Get { .. }, .. }))
         };
         let unput = (self.unput_keys && schedule.script.iter().any(is_get)).then_some(Difference::UnputKeys);

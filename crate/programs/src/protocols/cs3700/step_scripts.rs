@@ -3,7 +3,7 @@
 //! The program is the first of five replicas. If its election timeout is far from the starter's, a script may miss
 //! its case, and is then one more schedule that a correct replica passes.
 
-use crate::engine::action::{Action, Timed, get, put};
+use crate::engine::action::{Action, TimedAction, get, put};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::conformance::Check;
 use crate::schedules::cases::{Case, FaultKind};
@@ -42,7 +42,7 @@ const SEED_OF_QUICK_PEERS: u64 = 1;
 
 struct Scripted {
     seed: u64,
-    script: Vec<Timed>,
+    script: Vec<TimedAction>,
 }
 
 /// A step's schedule of this number. With a case, our replicas get their long timeouts, so that the program leads.
@@ -90,7 +90,7 @@ impl Scripted {
     }
 
     fn add(&mut self, ms: u64, action: impl Into<Action>) {
-        self.script.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        self.script.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     }
 
     fn keep_down(&mut self, replica: NodeId, from_ms: u64, to_ms: u64) {

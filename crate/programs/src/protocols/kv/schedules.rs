@@ -1,6 +1,6 @@
 //! Schedules of faults and operations for a service. The faults between servers are those of the lab's Raft.
 
-use crate::engine::action::{Action, Timed};
+use crate::engine::action::{Action, TimedAction};
 use crate::engine::client_action::{ClientAction, Verb};
 use crate::engine::random::Random;
 use crate::protocols::lab::{self, BRIEF_FAULTS_END_MS, FAULTS_END_MS, Part};
@@ -98,7 +98,7 @@ impl Abilities {
 
 /// No faults, and enough operations for a few snapshots. Every design has Put and Get.
 pub fn baseline() -> Drawn {
-    let at = |ms, action| Timed { at: Micros::from_millis(ms), action };
+    let at = |ms, action| TimedAction { at: Micros::from_millis(ms), action };
     let script = vec![
         at(1_000, call(ClientId(0), Verb::Put, "x", 1, 3)),
         at(1_000, call(ClientId(0), Verb::Get, "x", 0, 1)),
@@ -121,7 +121,7 @@ pub struct Draw {
     pub all: NodeSet,
     pub end: u64,
     has_versions: bool,
-    script: Vec<Timed>,
+    script: Vec<TimedAction>,
 }
 
 impl Draw {
@@ -136,10 +136,10 @@ impl Draw {
     }
 
     pub fn add(&mut self, ms: u64, action: impl Into<Action>) {
-        self.script.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        self.script.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     }
 
-    pub fn finish(mut self) -> Vec<Timed> {
+    pub fn finish(mut self) -> Vec<TimedAction> {
         self.script.retain(|timed| timed.at < Micros::from_millis(self.end));
         self.script.sort_by_cached_key(|timed| timed.at);
         self.script

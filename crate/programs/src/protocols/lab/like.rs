@@ -1,6 +1,6 @@
 //! The lab's tests by name, and schedules like theirs.
 
-use crate::engine::action::{Action, Timed};
+use crate::engine::action::{Action, TimedAction};
 use crate::engine::random::Random;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::words::list;
@@ -113,7 +113,7 @@ impl Test {
         )
     }
 
-    fn faults(self, random: &mut Random) -> Vec<Timed> {
+    fn faults(self, random: &mut Random) -> Vec<TimedAction> {
         let (all, gap) = (NodeSet::first(self.peers), random.pick(&[600, 1_200, 2_400]));
         let (mut script, mut ms) = (Vec::new(), 700 + random.below(gap));
         while ms < FAULTS_END_MS {
@@ -136,7 +136,7 @@ impl Test {
         script
     }
 
-    fn commands(self, random: &mut Random) -> Vec<Timed> {
+    fn commands(self, random: &mut Random) -> Vec<TimedAction> {
         let (mut script, mut ms, mut first) = (Vec::new(), 600, 1);
         while self.group.part > A && ms < FAULTS_END_MS {
             // The tests also call `Start` on a leader that is disconnected.
@@ -149,8 +149,8 @@ impl Test {
     }
 }
 
-fn timed(ms: u64, action: impl Into<Action>) -> Timed {
-    Timed { at: Micros::from_millis(ms), action: action.into() }
+fn timed(ms: u64, action: impl Into<Action>) -> TimedAction {
+    TimedAction { at: Micros::from_millis(ms), action: action.into() }
 }
 
 #[cfg(test)]
@@ -179,7 +179,8 @@ mod tests {
     fn random_schedules_do_only_what_the_tests_do() {
         for (test, nth) in all_tests().flat_map(|test| (0..12).map(move |nth| (test, nth))) {
             let schedule = test.nth(nth).0.schedule;
-            let restarts = |timed: &Timed| matches!(timed.action, Action::Scenario(sim::Action::Restart(_)));
+            let restarts =
+                |timed: &TimedAction| matches!(timed.action, Action::Scenario(sim::Action::Restart(_)));
             assert!(TESTER.differences(&schedule).is_empty(), "{} {nth}", test.name);
             assert!(test.group.restarts || !schedule.script.iter().any(restarts), "{} {nth}", test.name);
         }

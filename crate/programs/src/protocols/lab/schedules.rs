@@ -1,6 +1,6 @@
 //! Schedules of faults and commands for the lab.
 
-use crate::engine::action::{Action, Timed, put};
+use crate::engine::action::{Action, TimedAction, put};
 use crate::engine::random::Random;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::schedules::cases::{Case, FaultKind};
@@ -30,8 +30,10 @@ pub fn command(to: Target, number: u64) -> Action {
 
 /// No faults, one command at a time, and a snapshot near the end.
 pub fn baseline(part: Part) -> Drawn {
-    let command =
-        |nth| Timed { at: Micros::from_millis(1_000 + 400 * nth), action: command(Target::Leader, nth) };
+    let command = |nth| TimedAction {
+        at: Micros::from_millis(1_000 + 400 * nth),
+        action: command(Target::Leader, nth),
+    };
     let actions = (1..=16).filter(|_| part > Part::A).map(command).collect();
     Drawn { schedule: Schedule::new(1, 3, actions), snapshot_every: if part == Part::D { 6 } else { 0 } }
 }
@@ -104,12 +106,12 @@ struct Draw {
     all: NodeSet,
     part: Part,
     commands: u64,
-    actions: Vec<Timed>,
+    actions: Vec<TimedAction>,
 }
 
 impl Draw {
     fn add(&mut self, ms: u64, action: impl Into<Action>) {
-        self.actions.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        self.actions.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     }
 
     fn someone(&mut self) -> NodeId {

@@ -1,6 +1,6 @@
 //! Makes the service slow in some of the random schedules.
 
-use crate::engine::action::Timed;
+use crate::engine::action::TimedAction;
 use crate::engine::random::Random;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::run::adapter::SlowService;
@@ -46,18 +46,18 @@ pub fn add_to(Drawn { schedule, snapshot_every }: &mut Drawn, part: Part) -> Opt
 }
 
 /// Keeps this peer from winning the first election.
-fn without_leading(peer: NodeId, replicas: u8) -> Vec<Timed> {
+fn without_leading(peer: NodeId, replicas: u8) -> Vec<TimedAction> {
     let outgoing = NodeSet::first(replicas).links().filter(|&(from, _)| from == peer).collect();
     vec![
-        Timed { at: Micros::ZERO, action: Action::Cut(outgoing).into() },
-        Timed { at: Micros::from_millis(FIRST_ROUND_MS - 200), action: Action::HealAll.into() },
+        TimedAction { at: Micros::ZERO, action: Action::Cut(outgoing).into() },
+        TimedAction { at: Micros::from_millis(FIRST_ROUND_MS - 200), action: Action::HealAll.into() },
     ]
 }
 
 /// In each round, a follower's service is still busy with some commands when the leader's snapshot of later ones arrives.
 fn add_rounds(schedule: &mut Schedule, mut next_follower: impl FnMut() -> NodeId) {
     let mut numbers = FIRST_COMMAND..;
-    let mut add = |ms, action| schedule.script.push(Timed { at: Micros::from_millis(ms), action });
+    let mut add = |ms, action| schedule.script.push(TimedAction { at: Micros::from_millis(ms), action });
 
     for ms in (FIRST_ROUND_MS..FAULTS_END_MS - 1_000).step_by(2_000) {
         for (after, number) in [0, 2, 4, 6, 240, 242, 244, 246].into_iter().zip(&mut numbers) {

@@ -1,6 +1,6 @@
 //! Schedules of faults, commands, reads and orders, each with the choices of its application.
 
-use crate::engine::action::{Action, Timed, put};
+use crate::engine::action::{Action, TimedAction, put};
 use crate::engine::random::Random;
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet};
@@ -18,7 +18,7 @@ pub fn faults_of(settings: &RawNode) -> Vec<FaultKind> {
 /// No faults, and a few commands.
 pub fn baseline(settings: &mut RawNode) -> Schedule {
     *settings = RawNode { library: settings.library, faults_end: Some(1_500_000), ..RawNode::default() };
-    let command = |nth: u64| Timed {
+    let command = |nth: u64| TimedAction {
         at: Micros::from_millis(800 + 200 * nth),
         action: put(0, Target::Leader, "x", &format!("v{nth}")).into(),
     };
@@ -91,7 +91,7 @@ struct Draw {
     random: Random,
     all: NodeSet,
     end: u64,
-    actions: Vec<Timed>,
+    actions: Vec<TimedAction>,
 }
 
 impl Draw {
@@ -126,7 +126,7 @@ impl Draw {
     }
 
     fn add(&mut self, ms: u64, action: impl Into<Action>) {
-        self.actions.push(Timed { at: Micros::from_millis(ms), action: action.into() });
+        self.actions.push(TimedAction { at: Micros::from_millis(ms), action: action.into() });
     }
 
     fn someone(&mut self) -> NodeId {

@@ -10,4 +10,4 @@ mod write_tests;
 
 pub use new_values::check_new_values;
 pub(crate) use read::{grader_version, sort_by_time};
-pub use read::{in_order, read_raft, read_timed};
+pub use read::{in_order, read_raft, read_timed_actions};

@@ -7,8 +7,8 @@ use crate::scenario::captions::{captions, predicate};
 use crate::scenario::limits::{self, ClusterSize, LATEST, MAX_PACKETS};
 use crate::scenario::settings::{Kind, ROWS, Row, of_section};
 use crate::scenario::{
-    ClusterAction, Defence, Defenses, GraderVersion, Revision, Scenario, Site, Timed, Workload, layout_keys,
-    read_action,
+    ClusterAction, Defence, Defenses, GraderVersion, Revision, Scenario, Site, TimedAction, Workload,
+    layout_keys, read_action,
 };
 
 const UNEQUAL_LEASES: &str = "scenario.election_timeout_ms_of can make lease reads stale: a lease is only safe \
@@ -51,8 +51,9 @@ impl Scenario {
         let mut scenario = read_own_keys(&mut object, defaults)?;
         if let Some(actions) = object.get("actions") {
             let size = scenario.cluster_size();
-            scenario.script =
-                in_order(actions.items()?.map(|item| read_timed(item, size)).collect::<Result<_, _>>()?);
+            scenario.script = in_order(
+                actions.items()?.map(|item| read_timed_actions(item, size)).collect::<Result<_, _>>()?,
+            );
         }
         object.set(&mut scenario.defenses, "defences_off", defenses)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
@@ -93,7 +94,7 @@ impl Scenario {
     #[inline(never)]
     pub fn check_regions<'a>(
         &'a self,
-        script: &mut dyn Iterator<Item = &'a Timed>,
+        script: &mut dyn Iterator<Item = &'a TimedAction>,
         place: &str,
     ) -> Result<(), BadInput> {
         let mut known: Vec<&str> = self.layout.region_names().collect();
@@ -254,15 +255,15 @@ pub fn grader_version(item: Item<'_>) -> Result<GraderVersion, BadInput> {
 ///
 /// # Errors
 /// What is wrong with it, and where.
-pub fn read_timed(item: Item<'_>, size: ClusterSize) -> Result<Timed, BadInput> {
+pub fn read_timed_actions(item: Item<'_>, size: ClusterSize) -> Result<TimedAction, BadInput> {
     let mut object = item.object()?;
     let at = limits::moment(object.need("at_ms")?)?;
-    let timed = Timed { at, action: action(&mut object, size)? };
+    let timed = TimedAction { at, action: action(&mut object, size)? };
     object.finish()?;
     Ok(timed)
 }
 
-impl Timed {
+impl TimedAction {
     /// Reads an action without a time, and gives it the time `at`.
     ///
     /// # Errors
@@ -273,13 +274,13 @@ impl Timed {
 }
 
 /// Sorts actions by time. The sort is stable.
-pub fn in_order(mut script: Vec<Timed>) -> Vec<Timed> {
+pub fn in_order(mut script: Vec<TimedAction>) -> Vec<TimedAction> {
     sort_by_time(&mut script);
     script
 }
 
 /// Like [`in_order`], but in place.
-pub(crate) fn sort_by_time(script: &mut [Timed]) {
+pub(crate) fn sort_by_time(script: &mut [TimedAction]) {
     script.sort_by_cached_key(|timed| timed.at);
 }
 

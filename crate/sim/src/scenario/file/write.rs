@@ -6,7 +6,7 @@ use crate::json::{Record, list, millis, plain, written};
 use crate::raft::Micros;
 use crate::scenario::action::values::{set, write_keys};
 use crate::scenario::settings::{Values, section};
-use crate::scenario::{Caption, Cue, Scenario, Timed, Workload, layout_keys};
+use crate::scenario::{Caption, Cue, Scenario, TimedAction, Workload, layout_keys};
 
 impl Scenario {
     /// The scenario as a file that [`Scenario::read`] accepts.
@@ -17,8 +17,12 @@ impl Scenario {
 
     /// Like `write`, with a different script and end.
     #[must_use]
-    pub fn write_with<'a>(&self, script: impl Iterator<Item = &'a Timed>, end: Option<Micros>) -> String {
-        let actions: Vec<_> = script.map(write_timed).collect();
+    pub fn write_with<'a>(
+        &self,
+        script: impl Iterator<Item = &'a TimedAction>,
+        end: Option<Micros>,
+    ) -> String {
+        let actions: Vec<_> = script.map(write_timed_action).collect();
         let mut lines = Vec::new();
         let mut line = |key: &str, json: &dyn Display| lines.push(format!("  \"{key}\": {json}"));
         line("title", &written(&self.title));
@@ -104,7 +108,7 @@ fn write_caption(caption: &Caption) -> String {
 }
 
 /// An action of the script, on a line.
-fn write_timed(timed: &Timed) -> String {
+fn write_timed_action(timed: &TimedAction) -> String {
     let mut record = Record::default();
     record.field("at_ms", &millis(timed.at));
     write_keys(&mut record, &timed.action);

@@ -10,7 +10,7 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 use crate::scenario::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
 use crate::scenario::{
     Action, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
-    SettingsChange, Target, Timed, Workload, read_action, write_action,
+    SettingsChange, Target, TimedAction, Workload, read_action, write_action,
 };
 
 const REPLICAS: u8 = 5;
@@ -172,8 +172,8 @@ fn cs3700_workloads() -> impl Strategy<Value = (Workload, GraderVersion)> {
     (cs3700, versions)
 }
 
-fn scripts() -> impl Strategy<Value = Vec<Timed>> {
-    let timed = (moments(), actions()).prop_map(|(at, action)| Timed { at, action });
+fn scripts() -> impl Strategy<Value = Vec<TimedAction>> {
+    let timed = (moments(), actions()).prop_map(|(at, action)| TimedAction { at, action });
     vec(timed, 0..8).prop_map(|mut script| {
         script.sort_by_cached_key(|timed| timed.at);
         script
@@ -259,7 +259,7 @@ proptest! {
 fn scenarios_are_written_in_a_readable_layout() {
     let scenario = Scenario {
         title: "T".into(),
-        script: vec![Timed { at: Micros(1_500), action: Action::Crash(NodeId(0)) }],
+        script: vec![TimedAction { at: Micros(1_500), action: Action::Crash(NodeId(0)) }],
         ..Scenario::default()
     };
     let expected = r#"{

@@ -7,7 +7,7 @@ use crate::check::Checker;
 use crate::kv::Op;
 use crate::raft::{Change, Micros};
 use crate::scenario::{
-    Action, Caption, Cue, Handling, MessageId, NetworkSettings, Order, Scenario, Target, Timed,
+    Action, Caption, Cue, Handling, MessageId, NetworkSettings, Order, Scenario, Target, TimedAction,
 };
 use crate::sim::{Body, ClientId, Reply, Run};
 
@@ -44,8 +44,8 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
     };
     let mut run = Run::new(&scenario, Checker::default());
     let mut act = |run: &mut Run<Checker>, at: Micros, action: Action| {
-        scenario.script.push(Timed { at, action: action.clone() });
-        run.enqueue(Timed { at, action });
+        scenario.script.push(TimedAction { at, action: action.clone() });
+        run.enqueue(TimedAction { at, action });
         run.run_until(at);
     };
     let mut puts = 0;

@@ -5,7 +5,7 @@
 //! deadline. So both produce the same run.
 
 use crate::raft::Micros;
-use crate::scenario::{Handling, Scenario, Timed};
+use crate::scenario::{Handling, Scenario, TimedAction};
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::perform::QueueCommand;
 use crate::sim::network::envelope::Envelope;
@@ -159,7 +159,7 @@ impl<W: Watcher> Run<W> {
     }
 
     /// Adds an action to the script.
-    pub fn enqueue(&mut self, timed: Timed) {
+    pub fn enqueue(&mut self, timed: TimedAction) {
         self.script.add(timed);
     }
 

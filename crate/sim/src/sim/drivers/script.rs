@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::Micros;
 
-use crate::scenario::Timed;
+use crate::scenario::TimedAction;
 
 /// The actions of a run in the order of time, then of insertion. A clone is cheap and shares the actions.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub struct Script {
 /// An action and its origin.
 #[derive(Clone, Debug)]
 struct Item {
-    action: Rc<Timed>,
+    action: Rc<TimedAction>,
     /// Whether a user added it. Otherwise it comes from the scenario.
     added: bool,
 }
@@ -29,7 +29,7 @@ struct Item {
 impl Script {
     /// The script of a scenario.
     #[must_use]
-    pub fn new(actions: Vec<Timed>) -> Self {
+    pub fn new(actions: Vec<TimedAction>) -> Self {
         let mut script = Self::default();
         for action in actions {
             script.insert(action, false);
@@ -38,11 +38,11 @@ impl Script {
     }
 
     /// Adds an action. If actions after its time are already done, it happens next.
-    pub fn add(&mut self, timed: Timed) {
+    pub fn add(&mut self, timed: TimedAction) {
         self.insert(timed, true);
     }
 
-    fn insert(&mut self, action: Timed, added: bool) {
+    fn insert(&mut self, action: TimedAction, added: bool) {
         let position = self.done + self.remaining().partition_point(|other| other.action.at <= action.at);
         self.actions.insert(position, Item { action: Rc::new(action), added });
     }
@@ -100,7 +100,7 @@ impl Script {
     }
 
     /// Takes the next action.
-    pub fn take_next(&mut self) -> Option<&Timed> {
+    pub fn take_next(&mut self) -> Option<&TimedAction> {
         let next = self.actions.get(self.done)?;
         self.done += 1;
         Some(&next.action)
@@ -108,7 +108,7 @@ impl Script {
 
     /// The last action that is done.
     #[must_use]
-    pub fn last_done(&self) -> Option<&Timed> {
+    pub fn last_done(&self) -> Option<&TimedAction> {
         Some(&self.actions[self.done.checked_sub(1)?].action)
     }
 
@@ -119,7 +119,7 @@ impl Script {
     }
 
     /// All actions, done or not, in the order of time.
-    pub fn all(&self) -> impl Iterator<Item = &Timed> {
+    pub fn all(&self) -> impl Iterator<Item = &TimedAction> {
         self.actions.iter().map(|item| &*item.action)
     }
 
@@ -144,11 +144,11 @@ mod tests {
 
     #[test]
     fn actions_are_ordered_by_time_then_by_insertion() {
-        let crash = |at, node| Timed { at: Micros(at), action: Action::Crash(NodeId(node)) };
+        let crash = |at, node| TimedAction { at: Micros(at), action: Action::Crash(NodeId(node)) };
         let mut script = Script::new(vec![crash(5, 0), crash(3, 1), crash(5, 2)]);
         script.add(crash(4, 3));
         assert_eq!(script.done_until(), Micros::ZERO);
-        let order: Vec<Timed> = std::iter::from_fn(|| script.take_next().cloned()).collect();
+        let order: Vec<TimedAction> = std::iter::from_fn(|| script.take_next().cloned()).collect();
         assert_eq!(script.done_until(), Micros(5));
         assert_eq!(order, [crash(3, 1), crash(4, 3), crash(5, 0), crash(5, 2)]);
         assert_eq!(script.next_at(), Micros::NEVER);
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn cancelled_actions_return_when_the_users_action_is_forgotten() {
-        let crash = |at| Timed { at: Micros(at), action: Action::Crash(NodeId(0)) };
+        let crash = |at| TimedAction { at: Micros(at), action: Action::Crash(NodeId(0)) };
         let times = |script: &Script| script.all().map(|timed| timed.at.0).collect::<Vec<_>>();
         let mut script = Script::new(vec![crash(2), crash(8), crash(9)]);
         script.add(crash(5));
@@ -177,7 +177,7 @@ mod tests {
 
     #[test]
     fn added_actions_can_be_removed_until_they_are_done() {
-        let crash = |at, node| Timed { at: Micros(at), action: Action::Crash(NodeId(node)) };
+        let crash = |at, node| TimedAction { at: Micros(at), action: Action::Crash(NodeId(node)) };
         let mut script = Script::new(vec![crash(2, 0), crash(9, 1)]);
         for (at, node) in [(1, 2), (5, 3), (9, 4)] {
             script.add(crash(at, node));
