@@ -36,7 +36,7 @@ impl NewVoters {
     }
 
     fn begin(&mut self, cluster: &Cluster, voters: NodeSet, learners: NodeSet) {
-        let members = self.wanted.map_or(cluster.blueprint().roster.founders, |(_, members)| members);
+        let members = self.wanted.map_or(cluster.replica_config().roster.founders, |(_, members)| members);
         self.wanted = Some((voters, voters.with(learners)));
 
         self.waiting = self.waiting.with(voters.without(members)).within(voters);

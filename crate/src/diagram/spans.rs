@@ -125,7 +125,7 @@ impl Cuts {
     pub(super) fn note(&mut self, cluster: &Cluster) {
         let (now, network) = (cluster.now(), &cluster.transport().network);
         let cuts: Vec<u32> =
-            cluster.blueprint().roster.replicas.iter().map(|from| network.cuts_from(from).0).collect();
+            cluster.replica_config().roster.replicas.iter().map(|from| network.cuts_from(from).0).collect();
         if self.since.last().is_none_or(|(_, before)| *before != cuts) {
             self.since.pop_if(|(at, _)| *at == now);
             self.since.push((now, cuts));

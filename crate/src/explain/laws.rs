@@ -203,7 +203,7 @@ impl Law {
     #[must_use]
     pub fn holds(self, cluster: &Cluster) -> bool {
         let Row { needs, condition, .. } = self.row();
-        needs.iter().all(|&rule| cluster.blueprint().rules.on(rule)) && condition(cluster)
+        needs.iter().all(|&rule| cluster.replica_config().rules.on(rule)) && condition(cluster)
     }
 
     /// The sentence with its section, if the law holds.
@@ -240,10 +240,10 @@ pub(super) fn is_in_force(rule: Rule, cluster: &Cluster) -> bool {
         let (shortest, longest) = cluster.election_timeout_of(id, Micros::NEVER);
         shortest == longest
     };
-    if rule == Rule::RandomizedTimeouts && cluster.blueprint().roster.replicas.iter().any(is_fixed) {
+    if rule == Rule::RandomizedTimeouts && cluster.replica_config().roster.replicas.iter().any(is_fixed) {
         return false;
     }
-    cluster.blueprint().rules.on(rule)
+    cluster.replica_config().rules.on(rule)
 }
 
 /// The rule that explains a record. [`Record::rule`] is wider, and stored goals depend on that.
@@ -280,21 +280,21 @@ pub(super) fn disks_are_intact(cluster: &Cluster) -> bool {
 /// Whether a vote request takes at most a fifth of the range of timeouts. With slower requests, a second replica often
 /// times out before the first one's request arrives (dissertation §9.2).
 fn timeouts_vary_enough(cluster: &Cluster) -> bool {
-    cluster.blueprint().roster.replicas.links().all(|(from, to)| {
+    cluster.replica_config().roster.replicas.links().all(|(from, to)| {
         let (shortest, longest) = cluster.election_timeout_of(from, Micros::NEVER);
         let (fastest, slowest) = cluster.latency_between(from.into(), to.into(), Micros::NEVER);
-        let request = fastest.0.midpoint(slowest.0) + cluster.blueprint().sync_at(from).0;
+        let request = fastest.0.midpoint(slowest.0) + cluster.replica_config().sync_at(from).0;
 
         shortest < longest && shortest.0 + 5 * request <= longest.0
     })
 }
 
 fn has_leases(cluster: &Cluster) -> bool {
-    cluster.blueprint().settings.reads == ReadWay::Lease
+    cluster.replica_config().settings.reads == ReadWay::Lease
 }
 
 /// A leader derives its lease from its own minimum timeout, and a follower its promise from its own.
 fn promises_are_equal(cluster: &Cluster) -> bool {
     let promise = |id: NodeId| cluster.election_timeout_of(id, Micros::NEVER).0;
-    cluster.blueprint().roster.replicas.links().all(|(one, other)| promise(one) == promise(other))
+    cluster.replica_config().roster.replicas.links().all(|(one, other)| promise(one) == promise(other))
 }

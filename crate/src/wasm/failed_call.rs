@@ -66,7 +66,7 @@ impl Simulation {
         let call = request.map_or_else(
             || {
                 let names = voters.unwrap_or_default();
-                let replicas = cluster.blueprint().roster.replicas.iter();
+                let replicas = cluster.replica_config().roster.replicas.iter();
                 let voters = replicas.filter(|id| names.contains(&id.to_string())).collect();
                 Call::Configure { voters, from: Micros(from.unwrap_or_default() as u64) }
             },

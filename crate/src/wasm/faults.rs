@@ -101,7 +101,7 @@ impl Cuts {
     /// The cuts in a cluster now: for each replica, the replicas it cannot reach, one bit each.
     pub(super) fn now(cluster: &Cluster) -> Vec<u32> {
         let network = &cluster.transport().network;
-        cluster.blueprint().roster.replicas.iter().map(|from| network.cuts_from(from).0).collect()
+        cluster.replica_config().roster.replicas.iter().map(|from| network.cuts_from(from).0).collect()
     }
 
     /// Records the current cuts, if they have changed.

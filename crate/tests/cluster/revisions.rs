@@ -33,7 +33,7 @@ fn a_repair_does_not_end_a_longer_fault() {
             let played =
                 play(&json!({ "replicas": 3, "revision": revision, "actions": [temporary, lasting] }), at_ms);
             let replica = &played.cluster().replicas()[2];
-            let is_fast = played.cluster().blueprint().sync_at(NodeId(2)) == Micros::ZERO;
+            let is_fast = played.cluster().replica_config().sync_at(NodeId(2)) == Micros::ZERO;
             replica.node().is_some() && !replica.is_paused() && played.cuts().is_empty() && is_fast
         };
         assert!(is_healthy(1, 2_000) && !is_healthy(2, 2_000), "{lasting}");
@@ -229,7 +229,7 @@ fn a_tune_keeps_its_disk_setting_after_a_slow_disk_is_repaired_even_if_it_names_
         ] });
         let mut run = Run::new(&Scenario::read(&file.to_string()).unwrap(), ());
         run.run_until(Micros::from_millis(3000));
-        run.cluster().blueprint().sync_at(NodeId(0))
+        run.cluster().replica_config().sync_at(NodeId(0))
     };
 
     assert_eq!(write_time_at_the_end(json!({})), Micros::from_millis(200));

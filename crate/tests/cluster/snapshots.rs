@@ -359,8 +359,8 @@ fn a_write_time_for_all_disks_overrides_individual_ones() {
         Action::Tune(SettingsChange { sync, sync_of: sync_of.to_vec(), ..SettingsChange::default() })
     };
     let times = |trial: &Trial| {
-        let blueprint = trial.cluster().blueprint();
-        [s(1), s(2), s(3)].map(|id| blueprint.sync_at(id).0)
+        let replica_config = trial.cluster().replica_config();
+        [s(1), s(2), s(3)].map(|id| replica_config.sync_at(id).0)
     };
     assert_eq!(times(&trial), [0, 0, 9]);
     trial.does(tune(None, &[(s(1), Some(Micros(4)))]));
@@ -372,7 +372,7 @@ fn a_write_time_for_all_disks_overrides_individual_ones() {
 #[test]
 fn a_disk_reset_to_the_default_write_time_follows_later_changes() {
     let mut trial = Trial::new(&Scenario { sync_of: vec![(s(3), Micros(9))], ..compacting(0) });
-    let times = |trial: &Trial| [s(1), s(3)].map(|id| trial.cluster().blueprint().sync_at(id).0);
+    let times = |trial: &Trial| [s(1), s(3)].map(|id| trial.cluster().replica_config().sync_at(id).0);
     trial.does(Action::Tune(SettingsChange { sync_of: vec![(s(3), None)], ..SettingsChange::default() }));
     assert_eq!(times(&trial), [0, 0]);
     trial.does(Action::Tune(SettingsChange { sync: Some(Micros(5)), ..SettingsChange::default() }));

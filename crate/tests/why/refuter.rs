@@ -35,7 +35,7 @@ pub(crate) struct Refuter {
 impl Refuter {
     pub(crate) fn refutes(&self, law: Law, cluster: &Cluster) -> bool {
         let violates = |invariant| self.checker.violations().iter().any(|one| one.invariant == invariant);
-        let rules = cluster.blueprint().rules;
+        let rules = cluster.replica_config().rules;
 
         self.refuted.contains(&law)
             || match law {

@@ -104,13 +104,13 @@ fn one_at_a_time(ledgers: &Ledgers, look: &Look<'_>) -> CheckResult {
 
 fn last_in_force(ledgers: &Ledgers, look: &Look<'_>, node: &Node) -> CheckResult {
     let last = ledgers.configurations.of(look.node).last();
-    let blueprint = look.cluster.blueprint();
+    let replica_config = look.cluster.replica_config();
     let initial = match look.replica.invitation {
         Some(_) => Configuration::default(),
-        None => blueprint.roster.configuration_of(look.node),
+        None => replica_config.roster.configuration_of(look.node),
     };
     let (index, configuration) = last.unwrap_or((LogIndex::ZERO, initial));
-    if node.configuration() == configuration || !blueprint.rules.on(Rule::ConfigInForceFromAppend) {
+    if node.configuration() == configuration || !replica_config.rules.on(Rule::ConfigInForceFromAppend) {
         return Ok(());
     }
     look.broken(Invariant::ConfigSafety, Some(index), move || {

@@ -33,9 +33,9 @@ pub fn stalls(
     cuts: &[(Micros, Vec<u32>)],
     now: Micros,
 ) -> Vec<Stall> {
-    let blueprint = cluster.blueprint();
+    let replica_config = cluster.replica_config();
     let timeouts =
-        blueprint.roster.replicas.iter().map(|id| cluster.election_timeout_of(id, Micros::NEVER).1);
+        replica_config.roster.replicas.iter().map(|id| cluster.election_timeout_of(id, Micros::NEVER).1);
     let least = timeouts.max().unwrap_or_default().0.saturating_mul(TIMEOUTS);
     let (quiet, mut changes) = read(cluster, trace, least, now);
     if quiet.is_empty() {
@@ -46,9 +46,9 @@ pub fn stalls(
     let first_loss = cluster
         .around_change(0)
         .map_or_else(|| cluster.transport().network.settings().loss, |[before, _]| before.network.loss);
-    let founders = Configuration { voters: blueprint.roster.founders, ..Configuration::default() };
+    let founders = Configuration { voters: replica_config.roster.founders, ..Configuration::default() };
     let mut network = Network {
-        up: blueprint.roster.replicas,
+        up: replica_config.roster.replicas,
         cuts: [0; 32],
         loses_all: first_loss >= 1.0,
         lossy: dead_links(cluster, Micros::ZERO),
@@ -192,7 +192,7 @@ fn joined(waits: &[Span], least: u64) -> Vec<Span> {
 /// For each replica, the replicas to which the layout's links lose every message, one bit each.
 fn dead_links(cluster: &Cluster, at: Micros) -> [u32; 32] {
     let mut rows = [0; 32];
-    for (from, to) in cluster.blueprint().roster.replicas.links() {
+    for (from, to) in cluster.replica_config().roster.replicas.links() {
         if cluster.layout_at(at).loses_all((from, to)) {
             rows[from.index()] |= NodeSet::only(to).0;
         }

@@ -274,11 +274,11 @@ fn ended_by(leadership: Leadership, time: Micros) -> Leadership {
 /// Whether the replicas that pass a test are a majority in the leader's configuration.
 #[inline(never)]
 fn has_quorum(cluster: &Cluster, leader: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
-    let blueprint = cluster.blueprint();
-    let counted: NodeSet = blueprint.roster.replicas.iter().filter(|&id| counts(id)).collect();
+    let replica_config = cluster.replica_config();
+    let counted: NodeSet = replica_config.roster.replicas.iter().filter(|&id| counts(id)).collect();
 
     let node = cluster.replica(leader).and_then(Replica::node);
-    node.is_some_and(|node| node.configuration().is_quorum(counted, NodeSet::default(), blueprint.rules))
+    node.is_some_and(|node| node.configuration().is_quorum(counted, NodeSet::default(), replica_config.rules))
 }
 
 /// Whether any message survives the loss between two replicas.

@@ -56,15 +56,15 @@ impl WaitLimits {
 
 /// The time for a request that is redirected once, and whose entry has to wait for a heartbeat.
 fn normal_wait(cluster: &Cluster) -> Micros {
-    let blueprint = cluster.blueprint();
-    let replicas = blueprint.roster.replicas;
+    let replica_config = cluster.replica_config();
+    let replicas = replica_config.roster.replicas;
     let latency = |from: Address, to: Address| cluster.latency_between(from, to, Micros::NEVER).1.0;
 
     let mut to_client = 0;
     let mut to_replica = 0;
     let mut disk = 0;
     for id in replicas.iter() {
-        disk = disk.max(blueprint.sync_at(id).0);
+        disk = disk.max(replica_config.sync_at(id).0);
         for client in 0..cluster.clients().count() {
             to_client = to_client.max(latency(id.into(), ClientId(client as u8).into()));
         }
@@ -75,19 +75,19 @@ fn normal_wait(cluster: &Cluster) -> Micros {
 
     // Without the cap, one stalled disk or one very slow link would hide every outage.
     let cap = longest_timeout(cluster, Micros::NEVER);
-    let commit = (2 * to_replica + 2 * disk + blueprint.settings.heartbeat.0).min(cap.0);
+    let commit = (2 * to_replica + 2 * disk + replica_config.settings.heartbeat.0).min(cap.0);
     Micros(4 * to_client + commit)
 }
 
 /// The longest election timeout that any replica has at a time.
 pub(super) fn longest_timeout(cluster: &Cluster, time: Micros) -> Micros {
     if cluster.layout_at(time).timeouts.is_empty() {
-        return cluster.blueprint_at(time).settings.election_timeout_most;
+        return cluster.replica_config_at(time).settings.election_timeout_most;
     }
     longest_own_timeout(cluster, time)
 }
 
 fn longest_own_timeout(cluster: &Cluster, time: Micros) -> Micros {
-    let replicas = cluster.blueprint().roster.replicas;
+    let replicas = cluster.replica_config().roster.replicas;
     replicas.iter().map(|id| cluster.election_timeout_of(id, time).1).max().unwrap_or_default()
 }

@@ -46,7 +46,7 @@ impl StandaloneReplica {
         Join {
             term: invitation.term,
             index: invitation.index,
-            sessions_kept: Some(self.blueprint.sessions_kept),
+            sessions_kept: Some(self.replica_config.sessions_kept),
         }
     }
 }

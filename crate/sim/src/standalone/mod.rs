@@ -17,8 +17,8 @@ use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
 use crate::scenario::{GraderVersion, NetworkSettings, Revision};
 use crate::sim::{
-    Blueprint, Body, ClientId, Disk, Network, Record, Replica, ReplicaContext, RequestId, Slot, Transport,
-    Written,
+    Body, ClientId, Disk, Network, Record, Replica, ReplicaConfig, ReplicaContext, RequestId, Slot,
+    Transport, Written,
 };
 
 pub use joining::Join;
@@ -42,7 +42,7 @@ const SMALL_SNAPSHOT_BYTES: usize = 1 << 20;
 #[derive(Debug)]
 pub struct StandaloneReplica {
     book: AddressBook,
-    blueprint: Blueprint,
+    replica_config: ReplicaConfig,
     replica: Replica,
     transport: Transport,
     now: Micros,
@@ -131,7 +131,7 @@ impl StandaloneReplica {
         let json = Json::parse_any_length(options)?;
         let Options {
             book,
-            mut blueprint,
+            mut replica_config,
             mut durable,
             given_sessions_kept,
             invited_sessions_kept,
@@ -145,7 +145,7 @@ impl StandaloneReplica {
             })?;
             stored_sessions_kept = in_write.or(stored_sessions_kept);
         }
-        blueprint.sessions_kept =
+        replica_config.sessions_kept =
             choose_sessions_kept(given_sessions_kept, invited_sessions_kept, stored_sessions_kept)?;
 
         let last_write = durable.last_write;
@@ -153,10 +153,10 @@ impl StandaloneReplica {
         let mut transport = Transport::new(Network::new(AT_ONCE, 0), 0);
         transport.grader.version = GraderVersion::V2;
         Ok(Self {
-            replica: Replica::with_invitation(book.me(), disk, invitation, &blueprint, now),
+            replica: Replica::with_invitation(book.me(), disk, invitation, &replica_config, now),
             transport,
             book,
-            blueprint,
+            replica_config,
             now,
             last_write,
             has_stored_sessions_kept: stored_sessions_kept.is_some(),
@@ -325,7 +325,7 @@ impl StandaloneReplica {
         let durable = Durable { hard_state, log: log.clone(), last_write: self.last_write };
 
         let mut write = durable.write_whole(&self.book);
-        wire::add_sessions_kept(&mut write, self.blueprint.sessions_kept);
+        wire::add_sessions_kept(&mut write, self.replica_config.sessions_kept);
         write
     }
 
@@ -350,7 +350,7 @@ impl StandaloneReplica {
     fn work(&mut self, work: impl FnOnce(&mut Replica, &mut ReplicaContext<'_>)) {
         let mut around = ReplicaContext {
             now: self.now,
-            blueprint: &self.blueprint,
+            replica_config: &self.replica_config,
             transport: &mut self.transport,
             records: &mut self.records,
             read: &mut DecodeCache::default(),
@@ -370,7 +370,7 @@ impl StandaloneReplica {
         if !self.has_stored_sessions_kept
             && let Some(first) = writes.first_mut()
         {
-            wire::add_sessions_kept(first, self.blueprint.sessions_kept);
+            wire::add_sessions_kept(first, self.replica_config.sessions_kept);
             self.has_stored_sessions_kept = true;
         }
 
@@ -386,7 +386,12 @@ impl StandaloneReplica {
         let leader = envelope.leader;
         match (envelope.body, envelope.to) {
             (Body::Raft(message), crate::sim::Address::Replica(to)) => {
-                self.unanswered.send(to, &message, self.now, self.blueprint.settings.election_timeout_most);
+                self.unanswered.send(
+                    to,
+                    &message,
+                    self.now,
+                    self.replica_config.settings.election_timeout_most,
+                );
                 Some(wire::raft_message(&self.book, to, leader, &message))
             }
             (Body::Answer { id, reply, .. }, _) => {

@@ -4,14 +4,14 @@ use crate::cs3700::wire::{AddressBook, Durable};
 use crate::json::{BadInput, Item, Object};
 use crate::raft::{self, Invitation, Micros, Roster, Rules};
 use crate::scenario::{self, ClientSettings, Scenario};
-use crate::sim::Blueprint;
+use crate::sim::ReplicaConfig;
 
 use super::joining::read_join;
 
 /// The options of a new member.
 pub(super) struct Options {
     pub book: AddressBook,
-    pub blueprint: Blueprint,
+    pub replica_config: ReplicaConfig,
     pub durable: Durable,
     /// The option `sessions_kept`, and its values in the invitation and in the writes.
     pub given_sessions_kept: Option<usize>,
@@ -26,7 +26,7 @@ impl Options {
         let book = AddressBook::read(object.need("id")?, object.need("peers")?)?;
         let voters = object.get("voters").map(|list| founders(list, &book)).transpose()?;
         let roster = Roster { replicas: book.replicas(), founders: voters.unwrap_or(book.replicas()) };
-        let (blueprint, given_sessions_kept) = read_blueprint(&mut object, roster, seed)?;
+        let (replica_config, given_sessions_kept) = read_replica_config(&mut object, roster, seed)?;
 
         let mut durable = Durable::default();
         let mut stored_sessions_kept = None;
@@ -43,7 +43,7 @@ impl Options {
         object.finish()?;
         Ok(Self {
             book,
-            blueprint,
+            replica_config,
             durable,
             given_sessions_kept,
             invited_sessions_kept,
@@ -83,12 +83,12 @@ pub(super) fn founders(list: Item<'_>, book: &AddressBook) -> Result<raft::NodeS
     if voters.is_empty() { Err(list.refused("at least one replica")) } else { Ok(voters) }
 }
 
-/// Also returns the option `sessions_kept`, which the blueprint does not have yet.
-fn read_blueprint(
+/// Also returns the option `sessions_kept`, which the config does not have yet.
+fn read_replica_config(
     object: &mut Object<'_>,
     roster: Roster,
     seed: u64,
-) -> Result<(Blueprint, Option<usize>), BadInput> {
+) -> Result<(ReplicaConfig, Option<usize>), BadInput> {
     let Scenario { raft: mut settings, client_settings: ClientSettings { sessions_kept, .. }, .. } =
         Scenario::default();
     if let Some(raft) = object.object("raft")? {
@@ -97,7 +97,7 @@ fn read_blueprint(
     let given_sessions_kept = object.read("sessions_kept", scenario::sessions_kept)?;
     let seed = object.read("seed", scenario::seed)?.unwrap_or(seed);
     let (rules, sync, sync_of) = (Rules::default(), Micros::ZERO, Vec::new());
-    let blueprint =
-        Blueprint { settings, rules, roster, seed, sync, sync_of, sync_blocks: false, sessions_kept };
-    Ok((blueprint, given_sessions_kept))
+    let replica_config =
+        ReplicaConfig { settings, rules, roster, seed, sync, sync_of, sync_blocks: false, sessions_kept };
+    Ok((replica_config, given_sessions_kept))
 }

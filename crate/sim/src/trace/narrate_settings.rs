@@ -54,10 +54,10 @@ fn unit(kind: Kind, words: &Words) -> String {
 
 /// Describes disks that have or had their own write time.
 fn disks_of_their_own(before: &Setup, after: &Setup) -> Vec<String> {
-    let (before, after) = (&before.blueprint, &after.blueprint);
+    let (before, after) = (&before.replica_config, &after.replica_config);
     let is_own = |id| before.sync_of.iter().chain(&after.sync_of).any(|&(own, _)| own == id);
-    let [was_own, stays_own] =
-        [before, after].map(|blueprint| move |id| blueprint.sync_of.iter().any(|&(own, _)| own == id));
+    let [was_own, stays_own] = [before, after]
+        .map(|replica_config| move |id| replica_config.sync_of.iter().any(|&(own, _)| own == id));
     let disks = before.roster.replicas.iter().filter(|&id| is_own(id));
     disks
         .filter_map(|id| {

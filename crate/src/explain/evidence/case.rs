@@ -46,7 +46,7 @@ impl<'a> Case<'a> {
     }
 
     pub(crate) const fn rules(self) -> Rules {
-        self.cluster.blueprint().rules
+        self.cluster.replica_config().rules
     }
 
     /// A replica that is up.
@@ -234,7 +234,7 @@ impl<'a> Case<'a> {
     /// The record of a long disk wait that blocked a live replica at this time.
     pub(crate) fn silence(self, id: NodeId, at: Micros) -> Option<usize> {
         // The user may have switched blocking off.
-        if !self.cluster.blueprint_at(at).sync_blocks {
+        if !self.cluster.replica_config_at(at).sync_blocks {
             return None;
         }
         // A replica waits for one write at a time, and for none after a crash.
@@ -384,7 +384,7 @@ impl<'a> Case<'a> {
                 _ => {}
             }
         }
-        (self.cluster.blueprint().roster.configuration_of(id), None)
+        (self.cluster.replica_config().roster.configuration_of(id), None)
     }
 }
 

@@ -175,7 +175,7 @@ impl Case<'_> {
                 .since(refused.and_then(|refused| self.moment(refused)))
             }
             Pace::Replicate { in_flight } if known.next <= entry_id.index => {
-                let settings = &self.cluster.blueprint().settings;
+                let settings = &self.cluster.replica_config().settings;
                 let why = match in_flight.len() {
                     count if count >= settings.window => {
                         format!(": it has reached its limit of {} unanswered AppendEntries", settings.window)

@@ -252,7 +252,7 @@ impl<'a> Leadership<'a> {
         case.led(who, stood)?;
 
         let at = case.at(stood);
-        let heartbeat = case.cluster.blueprint_at(at).settings.heartbeat;
+        let heartbeat = case.cluster.replica_config_at(at).settings.heartbeat;
         let silences =
             |one: &Incident| one.event == HostEvent::Paused && one.at.after(heartbeat) < at && at < one.until;
         let pause = case.first_between(self.begun..stood.max(self.begun), |record| {
@@ -299,9 +299,9 @@ impl<'a> Leadership<'a> {
         // Others start an election after an election timeout of silence. A leader sends before and after each
         // wait, so a single wait must last that long, give or take a heartbeat.
         let waited = |stood: Micros| {
-            let raft = &case.cluster.blueprint_at(stood).settings;
+            let raft = &case.cluster.replica_config_at(stood).settings;
             let number = case.silence(who, Micros(stood.0.saturating_sub(raft.heartbeat.0)))?;
-            let others = case.cluster.blueprint().roster.replicas.iter().filter(|&id| id != who);
+            let others = case.cluster.replica_config().roster.replicas.iter().filter(|&id| id != who);
             let (timeout, _) = others.map(|id| case.cluster.election_timeout_of(id, stood)).min()?;
             let lasted = case.at(number).after(timeout) <= stood.after(raft.heartbeat);
             (begun <= number && lasted && case.led(who, number).is_some()).then_some(number)

@@ -112,7 +112,7 @@ impl Case<'_> {
 
 /// Whether replicas that hear from a leader reject other candidates.
 pub(crate) fn protects_leaders(case: Case<'_>) -> bool {
-    let settings = &case.cluster.blueprint().settings;
+    let settings = &case.cluster.replica_config().settings;
     settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease
 }
 
@@ -143,7 +143,7 @@ impl<'a> Links<'a> {
                 .replicas()
                 .iter()
                 .max_by_key(|one| (one.log().last_term(), one.log().last_index(), Reverse(one.id())));
-            let roster = case.cluster.blueprint().roster;
+            let roster = case.cluster.replica_config().roster;
             configuration =
                 newest.map_or(configuration, |one| roster.configuration_with(one.id(), one.log()));
         }

@@ -9,7 +9,7 @@ const MAX_TIMEOUT: Micros = Micros::from_millis(600_000);
 /// What is wrong with the cluster's current timing, each with its remedy.
 #[must_use]
 pub fn timing_warnings(cluster: &Cluster) -> Vec<String> {
-    let timing = Timing { cluster, replicas: cluster.blueprint().roster.replicas };
+    let timing = Timing { cluster, replicas: cluster.replica_config().roster.replicas };
     let elections = ElectionTiming::of(cluster, timing.voters(), &|_| timing.replicas);
     let elections = elections.map(|elections| elections.warning(cluster));
 
@@ -59,7 +59,7 @@ impl Timing<'_> {
     /// else, or there is no majority.
     pub(crate) fn majority_trip(self, id: NodeId) -> Option<Span> {
         let reply = |other: NodeId| {
-            self.round_trip(id.into(), other.into()).plus(self.cluster.blueprint().sync_at(other))
+            self.round_trip(id.into(), other.into()).plus(self.cluster.replica_config().sync_at(other))
         };
         let least = self.for_majority(id, &|other| reply(other).least.0)?;
         let most = self.for_majority(id, &|other| reply(other).most.0)?;
@@ -71,7 +71,7 @@ impl Timing<'_> {
     pub(crate) fn for_majority(self, id: NodeId, cost: &dyn Fn(NodeId) -> u64) -> Option<u64> {
         let node = self.cluster.replica(id)?.node().filter(|node| !node.configuration().voters.is_empty());
         let configuration = node.map_or_else(|| self.cluster.newest_configuration(), Node::configuration);
-        let (nobody, rules) = (NodeSet::default(), self.cluster.blueprint().rules);
+        let (nobody, rules) = (NodeSet::default(), self.cluster.replica_config().rules);
         if configuration.is_quorum(NodeSet::only(id), nobody, rules) {
             return None;
         }
@@ -87,7 +87,7 @@ impl Timing<'_> {
     }
 
     pub(crate) fn are_heartbeats_rare(self) -> bool {
-        let heartbeat = self.cluster.blueprint().settings.heartbeat;
+        let heartbeat = self.cluster.replica_config().settings.heartbeat;
         let voters = self.voters();
         voters.len() > 1 && voters.iter().any(|id| self.timeout(id).least <= heartbeat)
     }
@@ -100,7 +100,7 @@ impl Timing<'_> {
         }
 
         let remedy = match timeout.0 / 3_000 {
-            0 => set_timeout(Micros(3 * self.cluster.blueprint().settings.heartbeat.0)),
+            0 => set_timeout(Micros(3 * self.cluster.replica_config().settings.heartbeat.0)),
             millis => format!("Set the heartbeat interval to {}.", ms(Micros::from_millis(millis))),
         };
         Some(format!(
@@ -149,7 +149,7 @@ impl ElectionTiming {
         candidates: NodeSet,
         reach: &dyn Fn(NodeId) -> NodeSet,
     ) -> Option<Self> {
-        let blueprint = cluster.blueprint();
+        let replica_config = cluster.replica_config();
         let mut tries = Vec::new();
         let mut one_way = Micros::NEVER;
         for id in candidates.iter() {
@@ -157,17 +157,17 @@ impl ElectionTiming {
             let request = |other: NodeId| timing.round_trip(id.into(), other.into()).mean().0 / 2;
 
             // A candidate writes its own vote before it asks for the others.
-            let own_write = blueprint.sync_at(id);
+            let own_write = replica_config.sync_at(id);
             tries.push((timing.majority_trip(id)?.plus(own_write), timing.timeout(id)));
             one_way = one_way.min(Micros(timing.for_majority(id, &request)?).after(own_write));
         }
         let &(trip, timeout) = tries.iter().min()?;
 
         // Without these rules, a vote counts although it is late, or does not wait for the disk.
-        let is_strict =
-            blueprint.rules.on(Rule::CountVotersOfThisTerm) && blueprint.rules.on(Rule::PersistBeforeReply);
+        let is_strict = replica_config.rules.on(Rule::CountVotersOfThisTerm)
+            && replica_config.rules.on(Rule::PersistBeforeReply);
         // A slow clock or a blocking disk can stretch a timeout.
-        let may_stretch = blueprint.sync_blocks || !cluster.incidents().is_empty();
+        let may_stretch = replica_config.sync_blocks || !cluster.incidents().is_empty();
         if is_strict && !may_stretch && tries.iter().all(|(trip, timeout)| trip.least > timeout.most) {
             return Some(Self::Hopeless { trip, timeout });
         }
@@ -178,7 +178,7 @@ impl ElectionTiming {
         let least = tries.iter().map(|(_, timeout)| timeout.least).min()?;
         let most = tries.iter().map(|(_, timeout)| timeout.most).max()?;
         // Without random timeouts, a wider range is no remedy.
-        (least.after(one_way) > most && blueprint.rules.on(Rule::RandomizedTimeouts))
+        (least.after(one_way) > most && replica_config.rules.on(Rule::RandomizedTimeouts))
             .then_some(Self::SplitVotes { timeouts: Span { least, most }, one_way })
     }
 
@@ -191,8 +191,9 @@ impl ElectionTiming {
     }
 
     pub(crate) fn warning(self, cluster: &Cluster) -> String {
-        let blueprint = cluster.blueprint();
-        let has_disks = blueprint.roster.replicas.iter().any(|id| blueprint.sync_at(id) > Micros::ZERO);
+        let replica_config = cluster.replica_config();
+        let has_disks =
+            replica_config.roster.replicas.iter().any(|id| replica_config.sync_at(id) > Micros::ZERO);
         let writes = if has_disks { ", with its disk writes," } else { "" };
 
         match self {
@@ -220,10 +221,10 @@ impl ElectionTiming {
 
 /// Whether a write outlasts an election timeout, or a heartbeat interval on a disk that is slower than the others.
 pub(crate) fn has_slow_disk(cluster: &Cluster, id: NodeId) -> bool {
-    let blueprint = cluster.blueprint();
-    let write = blueprint.sync_at(id);
-    write >= blueprint.settings.election_timeout_least
-        || write >= blueprint.settings.heartbeat && write > blueprint.sync
+    let replica_config = cluster.replica_config();
+    let write = replica_config.sync_at(id);
+    write >= replica_config.settings.election_timeout_least
+        || write >= replica_config.settings.heartbeat && write > replica_config.sync
 }
 
 /// A round timeout whose double the settings still accept.

@@ -337,7 +337,8 @@ impl Scene<'_> {
         let cluster = self.case.cluster;
 
         // A write that has begun stays slow, even if the disk is faster by now.
-        let write = |id| cluster.blueprint().sync_at(id).max(cluster.blueprint_at(self.since).sync_at(id));
+        let write =
+            |id| cluster.replica_config().sync_at(id).max(cluster.replica_config_at(self.since).sync_at(id));
         let longest = replicas.iter().map(write).max().filter(|&time| time > Micros::ZERO);
         let took = longest.map_or_default(|time| format!(", where a write took {}", ms(time)));
 
@@ -466,7 +467,7 @@ impl Scene<'_> {
             return None;
         }
 
-        let settings = &cluster.blueprint().settings;
+        let settings = &cluster.replica_config().settings;
         let limit = match (settings.max_batch, settings.window) {
             (1, 1) => "one entry".to_owned(),
             (batch, 1) => format!("{batch} entries"),
@@ -509,7 +510,7 @@ impl Scene<'_> {
         }
 
         let has_disks =
-            reached.iter().any(|one| one != id && cluster.blueprint().sync_at(one) > Micros::ZERO);
+            reached.iter().any(|one| one != id && cluster.replica_config().sync_at(one) > Micros::ZERO);
         let writes = if has_disks { ", with their disk writes," } else { "" };
         let stay = waited(&format!(
             "a round trip from {id} to its followers{writes} took about {}",

@@ -15,7 +15,7 @@ pub(super) fn reasons(case: Case<'_>, question: Question) -> Vec<Reason> {
         | Question::Election { replica }
         | Question::Vote { voter: replica, .. } => NodeSet::only(replica),
         Question::Entry { .. } | Question::Leader | Question::Request { .. } => {
-            case.cluster.blueprint().roster.replicas
+            case.cluster.replica_config().roster.replicas
         }
         Question::Message { .. } | Question::Event { .. } | Question::Outage => NodeSet::default(),
     };
@@ -79,7 +79,7 @@ pub(super) fn waits(case: Case<'_>, id: NodeId) -> Answer {
 /// Which assumption of Raft an incident breaks, and what the host does about that.
 pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
     let on = |defense| case.cluster.defenses().on(defense);
-    let leases = case.cluster.blueprint_at(incident.at).settings.reads == ReadWay::Lease;
+    let leases = case.cluster.replica_config_at(incident.at).settings.reads == ReadWay::Lease;
     let forgets = "Raft assumes that a disk keeps what was synced. A replica that has lost an entry can help to elect a leader that lacks it, even if the entry was committed.";
     let forgets_vote = "Without its term and vote, the replica can also vote twice in one term.";
     let quote = |law: Law| Vec::from_iter(law.quote(case.cluster).map(Reason::of));

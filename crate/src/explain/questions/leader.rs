@@ -219,7 +219,7 @@ fn other_leaders(case: Case<'_>, leader: &Node) -> Vec<Reason> {
 fn second_leader(case: Case<'_>, id: NodeId, first: NodeId, term: Term) -> Reason {
     let also = format!("{id} also leads term {term}");
 
-    for voter in case.cluster.blueprint().roster.replicas.iter() {
+    for voter in case.cluster.replica_config().roster.replicas.iter() {
         let vote_for =
             |to| case.last(event_of(voter, move |event| *event == Event::VoteGranted { to, term }));
         let (Some(one), Some(other)) = (vote_for(id), vote_for(first)) else { continue };

@@ -128,7 +128,7 @@ fn faults(case: Case<'_>, from: Micros, until: Micros) -> Option<Reason> {
 /// The crashes, freezes and cuts that still lasted at a time. Without them, one crash would seem to stop five replicas.
 fn earlier_faults(case: Case<'_>, at: Micros) -> Option<Reason> {
     let end = case.last(|record| record.at < at)? + 1;
-    let everyone = case.cluster.blueprint().roster.replicas;
+    let everyone = case.cluster.replica_config().roster.replicas;
 
     let crash = |id: NodeId| {
         let restart = case.last_before(end, |record| {

@@ -99,7 +99,7 @@ fn leader_of<'a>(case: Case<'a>, node: &Node) -> Option<&'a Node> {
 
 fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
     let id = node.id();
-    let settings = &case.cluster.blueprint().settings;
+    let settings = &case.cluster.replica_config().settings;
     let set = case.cluster.replica(id).and_then(Replica::timer).map_or(Micros::ZERO, |timer| timer.set);
     let next = if settings.pre_vote { "it asks whether it would win" } else { "it starts an election" };
     let end =

@@ -332,7 +332,7 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
         }
         _ => None,
     };
-    let heartbeat = case.cluster.blueprint_at(case.at(until)).settings.heartbeat;
+    let heartbeat = case.cluster.replica_config_at(case.at(until)).settings.heartbeat;
     let in_time = case.trace.rare(0..until).rev().take_while(|(_, record)| record.at >= since);
     let before = case.silence(leader, since);
     let waits = in_time.map(|(number, _)| number).chain(before);
@@ -381,7 +381,7 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
         ))
         .since(case.moment(begun));
     }
-    let heartbeat = case.cluster.blueprint_at(case.at(end)).settings.heartbeat;
+    let heartbeat = case.cluster.replica_config_at(case.at(end)).settings.heartbeat;
     let (_, most) = case.cluster.latency_between(leader.into(), id.into(), case.at(end));
     Reason::of(format!(
         "{leader} was the leader, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."

@@ -56,7 +56,7 @@ pub(crate) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
         format!("{} sends its entries several times.", leader.id())
     };
 
-    let settings = &case.cluster.blueprint().settings;
+    let settings = &case.cluster.replica_config().settings;
     let per_trip = settings.max_batch * settings.window;
     let capacity = per_trip as f64 * trips_per_second;
 
@@ -112,7 +112,7 @@ pub(crate) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
 
 /// The share of the load's requests that go through the log.
 fn share_through_log(case: Case<'_>) -> f64 {
-    if case.cluster.blueprint().settings.reads == ReadWay::Log {
+    if case.cluster.replica_config().settings.reads == ReadWay::Log {
         1.0
     } else {
         1.0 - case.cluster.generator().workload().gets()

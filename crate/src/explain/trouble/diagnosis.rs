@@ -83,7 +83,7 @@ impl<'a> Diagnosis<'a> {
         let (shortest, longest) = case.cluster.election_timeout_of(id, Micros::NEVER);
         let takes = |time| trip.is_some_and(|trip| trip.mean() >= time);
         // A new leader steps down if no majority has answered by its first check.
-        if takes(shortest) && case.cluster.blueprint().settings.check_quorum {
+        if takes(shortest) && case.cluster.replica_config().settings.check_quorum {
             return Cause::new(Slow, SlowVotes, only, Faults::default());
         }
         if takes(longest) {
@@ -110,7 +110,7 @@ impl<'a> Diagnosis<'a> {
         }
 
         let old = case.nodes().find(|node| node.role() == Role::Leader && node.term() < leader.term());
-        let blocks = case.cluster.blueprint().sync_blocks && faults.slow_disks.contains(id);
+        let blocks = case.cluster.replica_config().sync_blocks && faults.slow_disks.contains(id);
         if let Some(old) = old {
             Cause { term: leader.term(), ..Cause::new(tolerated, LaterTerm, NodeSet::only(old.id()), faults) }
         } else if !stuck.is_empty() {
@@ -135,7 +135,7 @@ impl<'a> Diagnosis<'a> {
 
         // A fast clock shortens the time in which a majority must answer.
         let has_fast_clock = cluster.replica(leader.id()).is_some_and(|one| one.clock_rate() > Rate::RIGHT);
-        may_leave || has_fast_clock && cluster.blueprint().settings.check_quorum
+        may_leave || has_fast_clock && cluster.replica_config().settings.check_quorum
     }
 
     /// Whether an unfinished membership change would remove this replica, or leave it without a majority.
@@ -156,7 +156,7 @@ impl<'a> Diagnosis<'a> {
         let mut growing = self.awaiting_entries();
         for leader in self.links.nodes(self.links.running).filter(|node| node.role() == Role::Leader) {
             growing = growing.with(self.links.audience(leader));
-            if !case.cluster.blueprint().settings.check_quorum {
+            if !case.cluster.replica_config().settings.check_quorum {
                 loyal = loyal.with(self.links.followers(leader));
             }
         }
@@ -217,7 +217,7 @@ impl<'a> Diagnosis<'a> {
     /// The voters that cannot win, but whose elections keep resetting the candidates' timers. PreVote prevents that.
     fn hopeless_rivals(&self, candidates: NodeSet, loyal: NodeSet) -> Option<Cause> {
         let (case, links, faults) = (self.case, &self.links, self.cause.faults);
-        if case.cluster.blueprint().settings.pre_vote {
+        if case.cluster.replica_config().settings.pre_vote {
             return None;
         }
 
@@ -411,7 +411,7 @@ impl<'a> Diagnosis<'a> {
 
     /// The election timeouts of the replica whose timer runs out soonest.
     pub(crate) fn timeout(&self) -> (Micros, Micros) {
-        let everyone = self.case.cluster.blueprint().roster.replicas.iter();
+        let everyone = self.case.cluster.replica_config().roster.replicas.iter();
         everyone.map(|id| self.case.cluster.election_timeout_of(id, Micros::NEVER)).min().unwrap_or_default()
     }
 

@@ -88,7 +88,7 @@ impl<'a> Forecast<'a> {
         Self {
             case,
             waiting: Waiting::new(diagnosis),
-            everyone: cluster.blueprint().roster.replicas,
+            everyone: cluster.replica_config().roster.replicas,
             down: those(&|one| one.node().is_none()),
             startable: those(&|one| one.damage().is_none()).without(diagnosis.links.running),
             running: diagnosis.links.running,
@@ -151,7 +151,7 @@ impl<'a> Forecast<'a> {
         let logs: Vec<&Log> =
             leaders.iter().filter_map(|id| self.case.cluster.replica(id)).map(Replica::log).collect();
 
-        self.waiting.unanswered(&logs, self.case.cluster.blueprint().settings.no_op)
+        self.waiting.unanswered(&logs, self.case.cluster.replica_config().settings.no_op)
     }
 
     pub(crate) fn configuration_of(&self, id: NodeId) -> Configuration {
@@ -257,7 +257,7 @@ impl Member {
     fn new(case: Case<'_>, replica: &Replica) -> Self {
         let (cluster, id) = (case.cluster, replica.id());
         let network = &cluster.transport().network;
-        let stored = || cluster.blueprint().roster.configuration_with(id, replica.log());
+        let stored = || cluster.replica_config().roster.configuration_with(id, replica.log());
         let log_end = |one: &Replica| (one.log().last_term(), one.log().last_index());
         let configured_at = replica.node().map(Node::configured_at);
         let has_entry = |one: &Replica, index| one.log().term_at(index) == replica.log().term_at(index);

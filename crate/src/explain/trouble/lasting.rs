@@ -216,7 +216,7 @@ pub(crate) fn others(diagnosis: &Diagnosis<'_>) -> Vec<Reason> {
     }
     notes.extend(repeating_faults(case));
 
-    let replicas = case.cluster.blueprint().roster.replicas;
+    let replicas = case.cluster.replica_config().roster.replicas;
     let disruptions = replicas.iter().filter_map(|id| disrupts(diagnosis, id));
     let behind = replicas.iter().filter_map(|id| stays_behind(diagnosis, id));
     notes.into_iter().map(Reason::of).chain(disruptions).chain(behind).collect()

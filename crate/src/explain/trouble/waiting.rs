@@ -53,7 +53,7 @@ impl Waiting {
     fn add(&mut self, cluster: &Cluster, operation: &ClientOperation) {
         let (client, clients) = (operation.client, cluster.clients());
         let is_separated = |id: &NodeId| cluster.transport().network.separates(client.into(), (*id).into());
-        let everyone = cluster.blueprint().roster.replicas;
+        let everyone = cluster.replica_config().roster.replicas;
         self.cut_off = self.cut_off.with(everyone.iter().filter(is_separated).collect());
 
         // A client always retries to open its session.

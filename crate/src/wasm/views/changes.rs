@@ -40,7 +40,7 @@ fn before(log: &Log, index: LogIndex, cluster: &Cluster) -> Option<Configuration
         earlier = earlier.previous();
     }
     if log.base() == LogIndex::ZERO {
-        let voters = cluster.blueprint().roster.founders;
+        let voters = cluster.replica_config().roster.founders;
         return Some(Configuration { voters, ..Configuration::default() });
     }
     log.snapshot().filter(|snapshot| snapshot.last_index < index).map(|snapshot| snapshot.configuration)

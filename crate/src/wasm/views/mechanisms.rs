@@ -139,7 +139,7 @@ impl MechanismsView {
                 Role::Leader => {
                     view.leaders.push(LeaderView::new(node, cluster));
                     if let Some(until) = node.lease_until()
-                        && cluster.blueprint().settings.reads == ReadWay::Lease
+                        && cluster.replica_config().settings.reads == ReadWay::Lease
                     {
                         let until = time(replica.time_of(until));
                         view.leases.push(LeaseView { replica: node.id().0.into(), until });

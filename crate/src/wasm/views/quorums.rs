@@ -28,7 +28,7 @@ fn quorums(node: &Node, cluster: &Cluster) -> Vec<QuorumView> {
     let mut quorums = Vec::new();
     for voters in [configuration.voters, configuration.outgoing] {
         if !voters.is_empty() {
-            let needs = majority_of(voters.len(), cluster.blueprint().rules) as f64;
+            let needs = majority_of(voters.len(), cluster.replica_config().rules) as f64;
             quorums.push(QuorumView { voters: voters.with(node.extra_voters()).0.into(), needs });
         }
     }
@@ -169,7 +169,7 @@ impl LeaderView {
     pub(super) fn new(leader: &Node, cluster: &Cluster) -> Self {
         let log = leader.log();
         let mut counts_from = 1.0;
-        if cluster.blueprint().rules.on(Rule::CommitOnlyCurrentTerm) {
+        if cluster.replica_config().rules.on(Rule::CommitOnlyCurrentTerm) {
             let previous_term = Term(leader.term().0.saturating_sub(1));
             counts_from = number(log.last_index_with_term_at_most(log.last_index(), previous_term).next().0);
         }

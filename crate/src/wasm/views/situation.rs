@@ -187,7 +187,7 @@ impl Simulation {
 impl SituationView {
     fn new(cluster: &Cluster, trace: &Trace, unpromoted: NodeSet) -> Self {
         let diagnosis = Diagnosis::of(cluster, trace);
-        let replicas = cluster.blueprint().roster.replicas;
+        let replicas = cluster.replica_config().roster.replicas;
         let mut view = Self {
             reach: replicas.iter().map(|id| diagnosis.links.reached_from(id).0.into()).collect(),
             with_majority: diagnosis.links.with_majority.0.into(),
@@ -369,7 +369,7 @@ impl RequestView {
             cluster.transport().network.separates(operation.client.into(), leader.id().into())
         };
         view.is_cut_off = cluster.newest_leader().is_some_and(is_separated);
-        let due = operation.asked.after(cluster.blueprint().settings.election_timeout_least);
+        let due = operation.asked.after(cluster.replica_config().settings.election_timeout_least);
         view.is_overdue = due < cluster.now() && !operation.is_delayed();
         view.will_retry = clients.asks_again_at(request).is_some();
 

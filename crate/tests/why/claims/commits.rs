@@ -84,7 +84,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("$ is waiting for an entry of its own term", |said, found| {
         let State { term, log_end, .. } = *said.now(found.ids[0]);
-        Some(log_end.0 < term && said.cluster.blueprint().rules.on(Rule::CommitOnlyCurrentTerm))
+        Some(log_end.0 < term && said.cluster.replica_config().rules.on(Rule::CommitOnlyCurrentTerm))
     }),
     ("Nor does the leader, $: its log ends at entry #", |said, found| {
         Some(said.is_leader(found.ids[0]) && said.now(found.ids[0]).log_end.1 == found.numbers[0])
@@ -107,7 +107,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$ has not sent it to $ yet: it has reached its limit of #", |said, found| {
         Some(said.node(found.ids[0])?.progress(found.ids[1])?.in_flight() as u64 >= found.numbers[0])
     }),
-    ("it sends new entries to a quorum first", |said, _| Some(said.cluster.blueprint().settings.thrifty)),
+    ("it sends new entries to a quorum first", |said, _| {
+        Some(said.cluster.replica_config().settings.thrifty)
+    }),
 ];
 
 /// The entry that the answer is about.

@@ -115,7 +115,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(!said.cluster.defenses().on(Defence::RefuseDamagedLog))
     }),
     ("promise not to vote, a read can be stale", |said, _| {
-        Some(said.cluster.blueprint().settings.reads == ReadWay::Lease)
+        Some(said.cluster.replica_config().settings.reads == ReadWay::Lease)
     }),
     ("$ lost part or all of its disk", |said, found| {
         let incident = said.cluster.incident(&said.cited_record(0)?)?;

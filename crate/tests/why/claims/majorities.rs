@@ -61,7 +61,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(leader.leads() && leader.log_end.1 >= leader.commit + 10)
     }),
     ("keeps forcing new elections", |said, _| {
-        let settings = &said.cluster.blueprint().settings;
+        let settings = &said.cluster.replica_config().settings;
         Some(!settings.pre_vote && !settings.check_quorum)
     }),
     // A past frame cannot refute these. `src/explain/tests/cause.rs` tests them as predictions.
@@ -72,7 +72,7 @@ pub(super) const CLAIMS: &[Claim] = &[
 ];
 
 fn is_quorum(said: &Said<'_>, id: NodeId, these: NodeSet) -> bool {
-    said.now(id).configuration.is_quorum(these, NodeSet::default(), said.cluster.blueprint().rules)
+    said.now(id).configuration.is_quorum(these, NodeSet::default(), said.cluster.replica_config().rules)
 }
 
 fn reaches_quorum(said: &Said<'_>, id: NodeId) -> bool {
@@ -80,7 +80,7 @@ fn reaches_quorum(said: &Said<'_>, id: NodeId) -> bool {
 }
 
 fn has_votes(said: &Said<'_>, id: NodeId) -> bool {
-    let checks_logs = said.cluster.blueprint().rules.on(Rule::CandidateLogUpToDate);
+    let checks_logs = said.cluster.replica_config().rules.on(Rule::CandidateLogUpToDate);
     let would_vote = said.replicas(|voter| !checks_logs || said.now(voter).log_end <= said.now(id).log_end);
     is_quorum(said, id, said.group_of(id).within(would_vote))
 }

@@ -89,7 +89,7 @@ impl Said<'_> {
     }
 
     fn replicas(&self, wanted: impl Fn(NodeId) -> bool) -> NodeSet {
-        self.cluster.blueprint().roster.replicas.iter().filter(|&id| wanted(id)).collect()
+        self.cluster.replica_config().roster.replicas.iter().filter(|&id| wanted(id)).collect()
     }
 
     /// The running replicas whose links with this one work in both directions.

@@ -36,7 +36,7 @@ pub(super) const CLAIMS: &[Claim] = &[
                 && names_op(said.text, first)
                 && requests.len() > 1
                 && has_session != said.text.contains("without a session")
-                && (!has_session || !said.cluster.blueprint().rules.on(Rule::ApplyOnce)),
+                && (!has_session || !said.cluster.replica_config().rules.on(Rule::ApplyOnce)),
         )
     }),
     (

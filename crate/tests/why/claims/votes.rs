@@ -42,7 +42,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(was_free && offered_log(said, step, candidate, voter)? >= before.log_end)
     }),
     ("and it did not compare the logs", |said, _| {
-        Some(!said.cluster.blueprint().rules.on(Rule::CandidateLogUpToDate))
+        Some(!said.cluster.replica_config().rules.on(Rule::CandidateLogUpToDate))
     }),
     ("$ had voted for another candidate in term #", |said, found| {
         let earlier = said.after(said.cited(0)?, found.ids[0]);

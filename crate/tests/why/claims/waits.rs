@@ -69,7 +69,7 @@ fn had_pre_votes(said: &Said<'_>, _: &Found) -> Option<bool> {
     Some(steps_then(said)?.any(|(id, step)| {
         let alone = NodeSet::only(id);
         let needs_nobody =
-            said.before(step, id).configuration.is_quorum(alone, alone, said.cluster.blueprint().rules);
+            said.before(step, id).configuration.is_quorum(alone, alone, said.cluster.replica_config().rules);
         needs_nobody || reads(said, step, Kind::PreVoteAnswer)
     }))
 }

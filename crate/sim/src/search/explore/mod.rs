@@ -220,7 +220,7 @@ impl Explorer {
         let so_far = format!(
             "Nothing breaks in schedules of up to {steps} ({states}). Not all longer schedules were tried."
         );
-        let off: Vec<Rule> = model.blueprint.rules.off().collect();
+        let off: Vec<Rule> = model.node_config.rules.off().collect();
         let mut caveats = vec![
             format!("Bounds: {}", words::bounds(model.bounds)),
             format!("The model leaves out {}.", list(words::left_out(model.bounds))),

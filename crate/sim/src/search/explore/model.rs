@@ -10,7 +10,7 @@ use crate::raft::{Appended, Entry, Message, Micros, NodeId, Role, Rule, Rules};
 
 use super::bounds::{Bounds, MAX_REPLICAS};
 use super::invariants::{self, Broken, History};
-use super::replica::{Blueprint, Input, Replica, Report};
+use super::replica::{Input, NodeConfig, Replica, Report};
 use super::symmetry::Renamings;
 use super::tables::{Map, NONE, Numbered, bytes_of, hash};
 
@@ -78,7 +78,7 @@ pub(super) struct Successor {
 
 pub(super) struct Model {
     pub bounds: Bounds,
-    pub blueprint: Blueprint,
+    pub node_config: NodeConfig,
     reductions: Reductions,
     checked: Broken,
     pub replicas: Numbered<Box<[u64]>, Replica>,
@@ -103,7 +103,12 @@ impl Model {
     pub(super) fn new(bounds: Bounds, rules: Rules, reductions: Reductions) -> Self {
         Self {
             bounds,
-            blueprint: Blueprint { replicas: bounds.replicas, settings: bounds.settings(), rules, seed: 1 },
+            node_config: NodeConfig {
+                replicas: bounds.replicas,
+                settings: bounds.settings(),
+                rules,
+                seed: 1,
+            },
             reductions,
             checked: if bounds.harm_only { Broken::harm() } else { Broken::ALL },
             replicas: Numbered::default(),
@@ -139,7 +144,7 @@ impl Model {
         let mut state = State::default();
         state[0] = self.history(History::default());
         for id in (0..self.bounds.replicas).map(NodeId) {
-            let replica = self.replica(&Replica::new(id, &self.blueprint, NOW));
+            let replica = self.replica(&Replica::new(id, &self.node_config, NOW));
             state[1 + id.index()] = self.local(replica, Vec::new());
         }
         state
@@ -250,7 +255,7 @@ impl Model {
             return known;
         }
         let whole = input.with(|number| (self.envelopes[number].from, &self.envelopes[number].message));
-        let (replica, sent, report) = self.replicas[before].step(whole, &self.blueprint, NOW);
+        let (replica, sent, report) = self.replicas[before].step(whole, &self.node_config, NOW);
         let after = self.replica(&replica);
         let sent =
             sent.into_iter().map(|(to, message)| self.envelope(replica.node.id(), to, message)).collect();
@@ -291,7 +296,8 @@ impl Model {
             Message::Vote { granted: false, .. } => true,
             // A replica never becomes a candidate or leader of the term in which it follows.
             Message::Vote { .. } => {
-                self.blueprint.rules.on(Rule::CountVotersOfThisTerm) && (is_stale || role != Role::Candidate)
+                self.node_config.rules.on(Rule::CountVotersOfThisTerm)
+                    && (is_stale || role != Role::Candidate)
             }
             Message::AppendAnswer { .. } => is_stale || role == Role::Follower,
             _ => return is_stale && !self.bounds.stale_requests,

@@ -38,14 +38,14 @@ impl Input {
 
 /// What nodes are built from.
 #[derive(Clone, Debug)]
-pub(super) struct Blueprint {
+pub(super) struct NodeConfig {
     pub replicas: u8,
     pub settings: Settings,
     pub rules: Rules,
     pub seed: u64,
 }
 
-impl Blueprint {
+impl NodeConfig {
     fn node(&self, id: NodeId, disk: (HardState, Log), now: Micros) -> Node {
         Node::new(id, Roster::of(self.replicas), self.settings.clone(), self.rules, self.seed, disk, now)
     }
@@ -90,8 +90,8 @@ pub(super) struct Report {
 }
 
 impl Replica {
-    pub(super) fn new(id: NodeId, blueprint: &Blueprint, now: Micros) -> Self {
-        Self { node: blueprint.node(id, Default::default(), now), vote: None, log: Vec::new() }
+    pub(super) fn new(id: NodeId, node_config: &NodeConfig, now: Micros) -> Self {
+        Self { node: node_config.node(id, Default::default(), now), vote: None, log: Vec::new() }
     }
 
     pub(super) fn leads(&self) -> bool {
@@ -132,7 +132,7 @@ impl Replica {
     pub(super) fn step(
         &self,
         input: Input<(NodeId, &Message)>,
-        blueprint: &Blueprint,
+        node_config: &NodeConfig,
         now: Micros,
     ) -> (Self, Vec<(NodeId, Message)>, Report) {
         let mut node = self.node.clone();
@@ -148,7 +148,7 @@ impl Replica {
             Input::Remove(id) => give(raft::Input::Change(Change::Remove(id))),
             Input::Crash => {
                 let hard_state = HardState { term: node.term(), voted_for: node.voted_for() };
-                node = blueprint.node(node.id(), (hard_state, node.log().clone()), now);
+                node = node_config.node(node.id(), (hard_state, node.log().clone()), now);
             }
         }
         let Host { sent, votes, mut report, .. } = host;

@@ -36,8 +36,8 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
     let times = times(&steps);
     let mut scenario = Scenario {
         replicas: model.bounds.replicas,
-        raft: model.blueprint.settings.clone(),
-        rules: model.blueprint.rules,
+        raft: model.node_config.settings.clone(),
+        rules: model.node_config.rules,
         network: NetworkSettings::with_latency(LATENCY, LATENCY),
         end: times.last().map(|last| last.after(PAUSE).after(PAUSE)),
         ..Scenario::default()

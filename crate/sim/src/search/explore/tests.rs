@@ -5,7 +5,7 @@ use crate::raft::{Message, Micros, NodeId};
 use crate::sim::{Run, Scenario};
 
 use super::model::{NOW, Successor};
-use super::replica::{Blueprint, Input, Replica};
+use super::replica::{Input, NodeConfig, Replica};
 use super::tables::Visited;
 use super::*;
 
@@ -137,9 +137,9 @@ fn plain_nodes_agree_with_the_remembered_steps() {
         for seed in 0..if rules == Rules::default() { 100 } else { 8 } {
             let context = format!("{rules:?}, bounds {variant}, seed {seed}");
             // Unlike the model's nodes, these have other seeds and a clock that runs.
-            let (blueprint, mut now) = (Blueprint { seed, ..model.blueprint.clone() }, Micros::ZERO);
+            let (node_config, mut now) = (NodeConfig { seed, ..model.node_config.clone() }, Micros::ZERO);
             let mut plain: Vec<_> =
-                (0..blueprint.replicas).map(|id| Replica::new(NodeId(id), &blueprint, now)).collect();
+                (0..node_config.replicas).map(|id| Replica::new(NodeId(id), &node_config, now)).collect();
             let mut in_flight: Vec<(NodeId, NodeId, Message)> = Vec::new();
             for Successor { step, state, .. } in walk(&mut model, seed) {
                 // Later walks then meet nodes that were first made by renaming.
@@ -160,7 +160,7 @@ fn plain_nodes_agree_with_the_remembered_steps() {
                 let input = step
                     .input
                     .with(|number| (model.envelopes[number].from, &model.envelopes[number].message));
-                let (after, sent, _) = plain[me.index()].step(input, &blueprint, now);
+                let (after, sent, _) = plain[me.index()].step(input, &node_config, now);
                 let sent: Vec<_> = sent.into_iter().map(|(to, message)| (me, to, message)).collect();
                 assert_eq!(
                     sent,

@@ -20,7 +20,7 @@ impl Cluster {
 
         // A new message must not overtake those that already wait.
         let replica = &self.replicas[to.index()];
-        let is_busy = replica.is_blocked(now, &self.blueprint) || !replica.backlog.unread.is_empty();
+        let is_busy = replica.is_blocked(now, &self.replica_config) || !replica.backlog.unread.is_empty();
 
         (is_busy && self.outcome(envelope) == Outcome::Delivered).then_some((to, envelope.id))
     }
@@ -39,7 +39,7 @@ impl Cluster {
     #[cold]
     pub(super) fn process_backlog(&mut self, id: NodeId) -> bool {
         let replica = &mut self.replicas[id.index()];
-        if replica.blocked_until(self.now, &self.blueprint).is_some() {
+        if replica.blocked_until(self.now, &self.replica_config).is_some() {
             return false;
         }
 
@@ -78,11 +78,11 @@ impl Cluster {
 
         // A backlog is due at once, but nothing happens before the current write is durable.
         let due = if replica.backlog.is_empty() { due.max(self.now) } else { self.now };
-        let Some(unblocked_at) = replica.blocked_until(due, &self.blueprint) else { return due };
+        let Some(unblocked_at) = replica.blocked_until(due, &self.replica_config) else { return due };
 
         // Record each wait once, and only if it is long enough for others to notice.
         let is_new_wait = unblocked_at != self.wakes_at(id);
-        if is_new_wait && unblocked_at >= self.now.after(self.blueprint.settings.heartbeat) {
+        if is_new_wait && unblocked_at >= self.now.after(self.replica_config.settings.heartbeat) {
             self.record(Some(id.into()), RecordKind::HeldUp { until: unblocked_at });
         }
         unblocked_at
@@ -114,7 +114,7 @@ impl Cluster {
     /// When the replica's current write is durable, if work that is due at `time` has to wait for it.
     #[must_use]
     pub fn blocked_until(&self, id: NodeId, time: Micros) -> Option<Micros> {
-        self.replicas[id.index()].blocked_until(time, &self.blueprint)
+        self.replicas[id.index()].blocked_until(time, &self.replica_config)
     }
 
     /// Whether this replica is blocked until a write is durable.
@@ -128,7 +128,7 @@ impl Cluster {
     #[must_use]
     pub fn misses_heartbeats(&self, id: NodeId) -> bool {
         let wait = self.replicas[id.index()].disk().wait();
-        self.is_blocked_by_disk(id) && wait > self.blueprint.settings.heartbeat
+        self.is_blocked_by_disk(id) && wait > self.replica_config.settings.heartbeat
     }
 
     /// The message that [`Cluster::deliver`] would finish with at `now`. `None` if it would go into a backlog.

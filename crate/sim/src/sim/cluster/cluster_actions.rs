@@ -61,6 +61,6 @@ impl Cluster {
     }
 
     pub(super) fn replicas_in(&self, region: &str) -> NodeSet {
-        self.layout().replicas_at(&Site::Region(region.into()), self.blueprint.roster.replicas)
+        self.layout().replicas_at(&Site::Region(region.into()), self.replica_config.roster.replicas)
     }
 }

@@ -38,7 +38,7 @@ use crate::trace::record::{Record, RecordKind};
 
 use super::clients::{ClientContext, Clients};
 use super::network::Network;
-use super::replica::{Blueprint, Replica, ReplicaContext};
+use super::replica::{Replica, ReplicaConfig, ReplicaContext};
 
 /// How many events pass between calls of `share_logs`. Few enough for the new log entries to stay in the processor's
 /// cache.
@@ -61,7 +61,7 @@ const INJECTOR: usize = 3;
 #[derive(Clone, Debug)]
 pub struct Cluster {
     pub(super) now: Micros,
-    pub(super) blueprint: Blueprint,
+    pub(super) replica_config: ReplicaConfig,
     pub(super) replicas: Vec<Replica>,
     pub(super) clients: Clients,
     pub(super) generator: Generator,
@@ -112,7 +112,7 @@ impl Cluster {
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         let behavior = scenario.revision.behavior();
-        let blueprint = Blueprint {
+        let replica_config = ReplicaConfig {
             settings: scenario.raft.clone(),
             rules: scenario.rules,
             roster: scenario.roster(),
@@ -126,16 +126,16 @@ impl Cluster {
         let seed = scenario.seed;
         let mut cluster = Self {
             now: Micros::ZERO,
-            replicas: blueprint
+            replicas: replica_config
                 .roster
                 .replicas
                 .iter()
-                .map(|id| Replica::new(id, &blueprint, Micros::ZERO))
+                .map(|id| Replica::new(id, &replica_config, Micros::ZERO))
                 .collect(),
             clients: Clients::new(scenario.clients, seed, behavior),
             generator: Generator::new(scenario.workload.clone(), seed),
             transport: Transport::new(Network::new(scenario.network.clone(), seed), seed),
-            may_block: blueprint.sync_blocks,
+            may_block: replica_config.sync_blocks,
             deadlines: Deadlines::new(Vec::new()),
             operator: Operator::default(),
             changes: Changes::default(),
@@ -151,7 +151,7 @@ impl Cluster {
             decode_cache: DecodeCache::default(),
             active_replica: None,
             active_sender: None,
-            blueprint,
+            replica_config,
         };
 
         for replica in &mut cluster.replicas {
@@ -402,7 +402,7 @@ impl Cluster {
         self.active_replica = Some(id);
         let mut context = ReplicaContext {
             now: self.now,
-            blueprint: &self.blueprint,
+            replica_config: &self.replica_config,
             transport: &mut self.transport,
             records: &mut self.records,
             read: &mut self.decode_cache,
@@ -584,7 +584,7 @@ impl Cluster {
     /// (§5.4.1) among those that are up, or among all if none is up.
     #[must_use]
     pub fn newest_configuration(&self) -> Configuration {
-        let roster = self.blueprint.roster;
+        let roster = self.replica_config.roster;
         let all_down = self.replicas.iter().all(|replica| replica.node().is_none());
         let candidates = self.replicas.iter().filter(|replica| all_down || replica.node().is_some());
 
@@ -621,7 +621,7 @@ impl Cluster {
 
     /// What replicas are built from.
     #[must_use]
-    pub const fn blueprint(&self) -> &Blueprint {
-        &self.blueprint
+    pub const fn replica_config(&self) -> &ReplicaConfig {
+        &self.replica_config
     }
 }

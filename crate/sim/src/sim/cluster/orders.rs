@@ -51,7 +51,7 @@ impl Cluster {
     /// Gives an order to a replica now, or puts it into the replica's backlog.
     fn submit_order(&mut self, request: OrderRequest) {
         if let Some(replica) = self.replicas.get_mut(request.to.index())
-            && (replica.is_blocked(self.now, &self.blueprint) || !replica.backlog.is_empty())
+            && (replica.is_blocked(self.now, &self.replica_config) || !replica.backlog.is_empty())
         {
             replica.backlog.orders.push_back(request);
             self.refresh_deadline(request.to);

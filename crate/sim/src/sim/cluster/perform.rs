@@ -57,8 +57,8 @@ impl Cluster {
     /// Sets all running election timers: to expire together, or one after the other.
     #[inline(never)]
     pub(super) fn set_timers(&mut self, aligned: bool) {
-        let min_timeout = self.blueprint.settings.election_timeout_least;
-        let spread = self.blueprint.settings.election_timeout_most.0.saturating_sub(min_timeout.0);
+        let min_timeout = self.replica_config.settings.election_timeout_least;
+        let spread = self.replica_config.settings.election_timeout_most.0.saturating_sub(min_timeout.0);
 
         let waiting: Vec<NodeId> =
             self.replicas.iter().filter(|replica| replica.awaits_election()).map(Replica::id).collect();
@@ -108,7 +108,7 @@ impl Cluster {
         let &(sender, _) = links.first()?;
         let far_side: NodeSet =
             links.iter().filter(|&&(from, _)| from == sender).map(|&(_, to)| to).collect();
-        let near_side = self.blueprint.roster.replicas.without(far_side);
+        let near_side = self.replica_config.roster.replicas.without(far_side);
 
         let crosses = |&(from, to): &Link| near_side.contains(from) != near_side.contains(to);
         if links.len() != 2 * near_side.len() * far_side.len() || !links.iter().all(crosses) {
@@ -134,7 +134,7 @@ impl Cluster {
     /// Cuts all links between a set of replicas and the rest. Links within either side stay as they are.
     #[inline(never)]
     pub(super) fn isolate(&mut self, set: NodeSet) {
-        let all = self.blueprint.roster.replicas;
+        let all = self.replica_config.roster.replicas;
         self.transport.network.cut_off(set, all);
 
         let rest = all.without(set);
@@ -147,7 +147,7 @@ impl Cluster {
 
     #[inline(never)]
     pub(super) fn partition(&mut self, groups: &[Vec<NodeId>]) {
-        self.transport.network.partition(groups, self.blueprint.roster.replicas);
+        self.transport.network.partition(groups, self.replica_config.roster.replicas);
         let cuts = self.replicas.iter().map(|replica| self.transport.network.cuts_from(replica.id()));
         self.partitions.push((self.now, cuts.collect()));
 
@@ -169,7 +169,7 @@ impl Cluster {
     pub(super) fn cs3700_event(&mut self, event: Cs3700Event) {
         let living: NodeSet =
             self.replicas.iter().filter(|replica| replica.node().is_some()).map(Replica::id).collect();
-        let all = self.blueprint.roster.replicas;
+        let all = self.replica_config.roster.replicas;
         let Some(fault) = self.transport.grader.fault_of(event, living, all) else { return };
 
         match fault.strikes {

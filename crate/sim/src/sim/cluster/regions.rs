@@ -44,7 +44,7 @@ impl Cluster {
     pub fn why_loss_hits_nothing(&self, link: &LinkSettings) -> Option<String> {
         link.loss.filter(|&loss| loss > 0.0)?;
 
-        let replicas_at = |site| self.layout().replicas_at(site, self.blueprint.roster.replicas);
+        let replicas_at = |site| self.layout().replicas_at(site, self.replica_config.roster.replicas);
         let [one, other] = &link.between;
         let (here, there) = (replicas_at(one), replicas_at(other));
         if !here.is_empty() && !there.is_empty() && here.with(there).len() > 1 {
@@ -60,7 +60,7 @@ impl Cluster {
     /// A replica's shortest and longest election timeout at `time`.
     #[must_use]
     pub fn election_timeout_of(&self, id: NodeId, time: Micros) -> (Micros, Micros) {
-        let common = &self.blueprint_at(time).settings;
+        let common = &self.replica_config_at(time).settings;
         let own = self.layout_at(time).timeout_of(id);
         own.unwrap_or((common.election_timeout_least, common.election_timeout_most))
     }
@@ -71,8 +71,8 @@ impl Cluster {
         self.set_layout(layout.clone());
 
         // These replicas have drawn their first timeout from the common range.
-        for id in self.blueprint.roster.replicas.iter().filter(|&id| layout.timeout_of(id).is_some()) {
-            self.replicas[id.index()].start(&self.blueprint, self.now);
+        for id in self.replica_config.roster.replicas.iter().filter(|&id| layout.timeout_of(id).is_some()) {
+            self.replicas[id.index()].start(&self.replica_config, self.now);
             self.refresh_deadline(id);
         }
     }
@@ -82,7 +82,7 @@ impl Cluster {
     pub(in crate::sim) fn set_layout(&mut self, layout: Layout) {
         // Links are cut where an isolated region's border appears, and healed where it disappears.
         let (mut cut, mut healed) = (Vec::new(), Vec::new());
-        for link in self.blueprint.roster.replicas.links() {
+        for link in self.replica_config.roster.replicas.links() {
             let (from, to) = (link.0.into(), link.1.into());
             match (self.layout().separates(from, to), layout.separates(from, to)) {
                 (false, true) => cut.push(link),
@@ -94,7 +94,7 @@ impl Cluster {
         self.set_cuts(&cut, true);
 
         for replica in &mut self.replicas {
-            replica.set_own_timeout(layout.timeout_of(replica.id()), &self.blueprint.settings);
+            replica.set_own_timeout(layout.timeout_of(replica.id()), &self.replica_config.settings);
         }
 
         let size = ClusterSize { replicas: self.replicas.len() as u8, clients: self.clients.count() as u8 };

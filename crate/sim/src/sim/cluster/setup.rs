@@ -5,13 +5,13 @@ use std::rc::Rc;
 use crate::raft::Micros;
 use crate::scenario::settings::{COUNT, Places, SettingStructs, Value, rate_and_gets};
 use crate::scenario::{ClientSettings, NetworkSettings, Workload};
-use crate::sim::replica::Blueprint;
+use crate::sim::replica::ReplicaConfig;
 
 /// All settings of a cluster at some time.
 #[derive(Clone, Debug)]
 pub struct Setup {
     /// The replicas' settings.
-    pub blueprint: Blueprint,
+    pub replica_config: ReplicaConfig,
     /// The network between them.
     pub network: NetworkSettings,
     /// The clients' retries and sessions.
@@ -23,9 +23,9 @@ pub struct Setup {
 impl Setup {
     /// Where its settings are stored.
     pub fn places(&mut self) -> Places<'_> {
-        let Self { blueprint, network, client_settings, workload } = self;
+        let Self { replica_config, network, client_settings, workload } = self;
         let (rate, gets) = rate_and_gets(workload);
-        let Blueprint { settings: raft, sync, sync_blocks, .. } = blueprint;
+        let ReplicaConfig { settings: raft, sync, sync_blocks, .. } = replica_config;
 
         SettingStructs { raft, network, sync, sync_blocks, client_settings, rate, gets }.places()
     }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::Micros;
 use crate::scenario::{Action, ClientSettings, NetworkSettings, SettingsChange, Workload, write_action};
-use crate::sim::replica::Blueprint;
+use crate::sim::replica::ReplicaConfig;
 use crate::trace::record::RecordKind;
 
 use super::Cluster;
@@ -37,9 +37,9 @@ impl Cluster {
         }
 
         // Pass the new values on to each part of the cluster.
-        self.blueprint.settings = after.blueprint.settings;
+        self.replica_config.settings = after.replica_config.settings;
         for replica in &mut self.replicas {
-            replica.set_settings(&self.blueprint.settings);
+            replica.set_settings(&self.replica_config.settings);
         }
         *self.transport.network.settings_mut() = after.network;
         self.tune_disks(change);
@@ -51,16 +51,16 @@ impl Cluster {
 
     fn tune_disks(&mut self, change: &SettingsChange) {
         if let Some(sync) = change.sync {
-            self.blueprint.sync = sync;
-            self.blueprint.sync_of.clear();
+            self.replica_config.sync = sync;
+            self.replica_config.sync_of.clear();
         }
         for &(id, sync) in &change.sync_of {
-            self.blueprint.set_sync_of(id, sync);
+            self.replica_config.set_sync_of(id, sync);
         }
 
         if let Some(blocks) = change.sync_blocks {
-            let all = self.blueprint.roster.replicas;
-            if !self.blueprint.sync_blocks {
+            let all = self.replica_config.roster.replicas;
+            if !self.replica_config.sync_blocks {
                 for replica in &mut self.replicas {
                     replica.host.disk.block_from(self.now);
                 }
@@ -71,7 +71,7 @@ impl Cluster {
                 }
             }
 
-            self.blueprint.sync_blocks = blocks;
+            self.replica_config.sync_blocks = blocks;
             self.may_block |= blocks;
             for id in all.iter() {
                 self.refresh_deadline(id);
@@ -102,12 +102,12 @@ impl Cluster {
         let workload = self.generator.workload();
 
         Setup {
-            blueprint: self.blueprint.clone(),
+            replica_config: self.replica_config.clone(),
             network: self.transport.network.settings().clone(),
             client_settings: ClientSettings {
                 retry: self.clients.retry(),
                 sessions: self.clients.have_sessions(),
-                sessions_kept: self.blueprint.sessions_kept,
+                sessions_kept: self.replica_config.sessions_kept,
             },
             workload: Workload::Steady { rate: workload.rate(), gets: workload.gets() },
         }
@@ -121,10 +121,10 @@ impl Cluster {
         Some([Rc::clone(before), after])
     }
 
-    /// The replicas' blueprint at `time`.
+    /// The replicas' config at `time`.
     #[must_use]
-    pub fn blueprint_at(&self, time: Micros) -> &Blueprint {
-        self.changes.at(time).map_or(&self.blueprint, |setup| &setup.blueprint)
+    pub fn replica_config_at(&self, time: Micros) -> &ReplicaConfig {
+        self.changes.at(time).map_or(&self.replica_config, |setup| &setup.replica_config)
     }
 
     /// The settings of the network at `time`.

@@ -75,7 +75,7 @@ impl Campaign {
     pub fn new(cluster: &Cluster, candidate: NodeId, now: Micros) -> Self {
         let mut deadline = now.after(TIMEOUT);
         if protecting_setting(cluster).is_some() {
-            let timeout = cluster.blueprint().settings.election_timeout_least;
+            let timeout = cluster.replica_config().settings.election_timeout_least;
             deadline = deadline.after(Micros(timeout.0.saturating_mul(TIMEOUTS_TO_FORGET_A_LEADER)));
         }
 
@@ -196,7 +196,7 @@ fn is_replaced(cluster: &Cluster, leader: &Node) -> bool {
 
 /// The setting with which voters refuse candidates after they have heard from a leader.
 fn protecting_setting(cluster: &Cluster) -> Option<&'static str> {
-    let settings = &cluster.blueprint().settings;
+    let settings = &cluster.replica_config().settings;
     let all = [
         (settings.pre_vote, "`pre_vote`"),
         (settings.check_quorum, "`check_quorum`"),
@@ -219,7 +219,7 @@ fn obstacle<'a>(cluster: &'a Cluster, candidate: &Node, now: Micros) -> Option<O
     }
 
     // Only a lease keeps a replica from voting for itself.
-    let uses_leases = cluster.blueprint().settings.reads == ReadWay::Lease;
+    let uses_leases = cluster.replica_config().settings.reads == ReadWay::Lease;
     let refuses_for = |voter: &Node| {
         let clock = cluster.replicas()[voter.id().index()].host.reading_at(now);
         let is_bound = uses_leases || voter.id() != candidate.id();
@@ -249,7 +249,7 @@ fn obstacle<'a>(cluster: &'a Cluster, candidate: &Node, now: Micros) -> Option<O
 
     // A leader refuses for as long as it leads, and may step down at any time.
     let soonest = waiting().map(refuses_for).min()?;
-    Some(Obstacle::RecentLeader(soonest.min(cluster.blueprint().settings.election_timeout_least)))
+    Some(Obstacle::RecentLeader(soonest.min(cluster.replica_config().settings.election_timeout_least)))
 }
 
 /// The nodes that are neither down nor paused.
@@ -272,7 +272,7 @@ fn reached_by(cluster: &Cluster, node: &Node) -> NodeSet {
 /// The leader whose heartbeats a voter will go on getting. A leader that CheckQuorum will depose does not count.
 fn live_leader_of<'a>(cluster: &'a Cluster, voter: &Node) -> Option<&'a Node> {
     let stays = |leader: &Node| {
-        !cluster.blueprint().settings.check_quorum || leader.is_quorum(reached_by(cluster, leader))
+        !cluster.replica_config().settings.check_quorum || leader.is_quorum(reached_by(cluster, leader))
     };
     let is_heard = |leader: &Node| leader.term() >= voter.term() && is_open(cluster, leader, voter);
     awake(cluster).find(|node| node.role() == Role::Leader && is_heard(node) && stays(node))

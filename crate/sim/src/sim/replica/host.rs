@@ -144,7 +144,7 @@ impl Host {
     /// Whether a write is durable as soon as it is issued.
     #[inline]
     fn is_synchronous(&self, id: PersistId, context: &ReplicaContext<'_>) -> bool {
-        context.blueprint.sync_at(self.id) == Micros::ZERO && self.confirmed.next() == id
+        context.replica_config.sync_at(self.id) == Micros::ZERO && self.confirmed.next() == id
     }
 
     /// Records a durable write, and sends the messages that waited for it.
@@ -211,8 +211,8 @@ impl Effects for HostEffects<'_, '_> {
         }
 
         // The write becomes durable later, and `Replica::confirm_writes` then tells the node.
-        let due = context.now.after(context.blueprint.sync_at(host.id));
-        if context.blueprint.sync_blocks {
+        let due = context.now.after(context.replica_config.sync_at(host.id));
+        if context.replica_config.sync_blocks {
             host.disk.block_for_next_write(context.now);
         }
         host.disk.write(due, write);
@@ -247,8 +247,11 @@ impl Effects for HostEffects<'_, '_> {
     /// Also answers the clients that wait for these entries.
     fn apply(&mut self, log: &Log, first: LogIndex, last: LogIndex) {
         let Self { host, context } = self;
-        let blueprint = context.blueprint;
-        let rules = SessionRules { kept: blueprint.sessions_kept, once: blueprint.rules.on(Rule::ApplyOnce) };
+        let replica_config = context.replica_config;
+        let rules = SessionRules {
+            kept: replica_config.sessions_kept,
+            once: replica_config.rules.on(Rule::ApplyOnce),
+        };
         if !host.behavior.removes_empty_values {
             host.store.keep_empty_values();
         }
@@ -283,7 +286,7 @@ impl Effects for HostEffects<'_, '_> {
         context.transport.hash.mix(host.applied.0);
 
         // Schedule a snapshot once enough entries have been applied since the last one (§7).
-        let threshold = blueprint.settings.snapshot_threshold;
+        let threshold = replica_config.settings.snapshot_threshold;
         if threshold > 0 && host.applied.0 - log.snapshot_index().0 >= threshold {
             host.compact_at = context.now;
         }

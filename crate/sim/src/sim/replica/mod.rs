@@ -25,7 +25,7 @@ use crate::trace::record::{Record, RecordKind};
 
 /// The settings with which a cluster's replicas start and restart.
 #[derive(Clone, Debug)]
-pub struct Blueprint {
+pub struct ReplicaConfig {
     /// Timing and batching.
     pub settings: raft::Settings,
     /// The active rules.
@@ -44,7 +44,7 @@ pub struct Blueprint {
     pub sessions_kept: usize,
 }
 
-impl Blueprint {
+impl ReplicaConfig {
     /// How long a write takes on this replica's disk.
     #[must_use]
     #[inline]
@@ -88,7 +88,7 @@ pub struct ReplicaContext<'a> {
     /// The time.
     pub now: Micros,
     /// What the replica was created from.
-    pub blueprint: &'a Blueprint,
+    pub replica_config: &'a ReplicaConfig,
     /// Where its messages go.
     pub transport: &'a mut Transport,
     /// Where events are recorded.
@@ -111,14 +111,14 @@ pub struct Written {
 impl Replica {
     /// A replica that starts for the first time. This is unsafe for a former member: see [`Node::new`].
     #[must_use]
-    pub fn new(id: NodeId, blueprint: &Blueprint, now: Micros) -> Self {
-        Self::on_disk(id, Disk::default(), blueprint, now)
+    pub fn new(id: NodeId, replica_config: &ReplicaConfig, now: Micros) -> Self {
+        Self::on_disk(id, Disk::default(), replica_config, now)
     }
 
     /// A replica that starts from this disk. An empty or older disk is unsafe for a former member: see [`Node::new`].
     #[must_use]
-    pub fn on_disk(id: NodeId, disk: Disk, blueprint: &Blueprint, now: Micros) -> Self {
-        Self::with_invitation(id, disk, None, blueprint, now)
+    pub fn on_disk(id: NodeId, disk: Disk, replica_config: &ReplicaConfig, now: Micros) -> Self {
+        Self::with_invitation(id, disk, None, replica_config, now)
     }
 
     /// Like [`Replica::on_disk`]. With an invitation, the replica joins a running cluster: see [`Node::joining`].
@@ -127,7 +127,7 @@ impl Replica {
         id: NodeId,
         disk: Disk,
         invitation: Option<Invitation>,
-        blueprint: &Blueprint,
+        replica_config: &ReplicaConfig,
         now: Micros,
     ) -> Self {
         let mut replica = Self {
@@ -140,22 +140,22 @@ impl Replica {
             own_timeout: None,
             commit_at_crash: (LogIndex::ZERO, None),
         };
-        replica.start(blueprint, now);
+        replica.start(replica_config, now);
         replica
     }
 
-    pub(super) fn start(&mut self, blueprint: &Blueprint, now: Micros) {
+    pub(super) fn start(&mut self, replica_config: &ReplicaConfig, now: Micros) {
         self.host.start();
 
         // Each restart has its own seed. Otherwise it would repeat the same election timeouts.
-        let seed = blueprint.seed ^ self.incarnation << 32;
+        let seed = replica_config.seed ^ self.incarnation << 32;
 
         let (hard_state, log) = self.host.disk.durable();
         let mut node = Node::new(
             self.id(),
-            blueprint.roster,
-            self.own_settings(&blueprint.settings),
-            blueprint.rules,
+            replica_config.roster,
+            self.own_settings(&replica_config.settings),
+            replica_config.rules,
             seed,
             (hard_state, log.clone()),
             self.host.reading_at(now),
@@ -180,7 +180,7 @@ impl Replica {
     pub fn crash_torn(&mut self, context: &mut ReplicaContext<'_>) {
         if self.node.is_some() {
             let mut draw = Digest::default();
-            draw.mix(context.blueprint.seed ^ self.incarnation << 32);
+            draw.mix(context.replica_config.seed ^ self.incarnation << 32);
             draw.mix(context.now.0 << 8 | u64::from(self.id().0));
             self.host.disk.tear(draw.number());
         }
@@ -214,7 +214,7 @@ impl Replica {
             self.host.record_hard_state(hard_state, context);
         }
 
-        self.start(context.blueprint, context.now);
+        self.start(context.replica_config, context.now);
         let (hard_state, log) = self.host.disk.durable();
         self.host.record(context, RecordKind::Restarted { term: hard_state.term, last: log.last_index() });
     }
@@ -254,7 +254,7 @@ impl Replica {
         self.host.record(context, RecordKind::TimedOut);
 
         // A blocked replica notices the timeout when it next runs.
-        if self.is_blocked(context.now, context.blueprint) {
+        if self.is_blocked(context.now, context.replica_config) {
             self.set_election_due(context.now);
         } else {
             self.step(Input::TimeOut, context);
@@ -264,14 +264,14 @@ impl Replica {
     /// When the current write is durable, if work that is due at `time` has to wait for it. A write that begins at `time`
     /// blocks nothing yet, because the writes of one moment go to the disk together.
     #[must_use]
-    pub fn blocked_until(&self, time: Micros, blueprint: &Blueprint) -> Option<Micros> {
+    pub fn blocked_until(&self, time: Micros, replica_config: &ReplicaConfig) -> Option<Micros> {
         let disk = &self.host.disk;
-        (blueprint.sync_blocks && disk.is_busy_at(time)).then(|| disk.deadline())
+        (replica_config.sync_blocks && disk.is_busy_at(time)).then(|| disk.deadline())
     }
 
     /// Whether what is due at `time` has to wait, for the end of a pause or of a write.
-    pub(super) fn is_blocked(&self, time: Micros, blueprint: &Blueprint) -> bool {
-        self.is_paused() || self.blocked_until(time, blueprint).is_some()
+    pub(super) fn is_blocked(&self, time: Micros, replica_config: &ReplicaConfig) -> bool {
+        self.is_paused() || self.blocked_until(time, replica_config).is_some()
     }
 
     /// Whether its timer can start an election.

@@ -202,7 +202,7 @@ impl Replica {
     /// Serves a request as the leader.
     #[inline]
     fn serve(&mut self, request: Request, context: &mut ReplicaContext<'_>) {
-        let way = request.way.unwrap_or(context.blueprint.settings.reads);
+        let way = request.way.unwrap_or(context.replica_config.settings.reads);
 
         if way != ReadWay::Log && matches!(*request.op, Op::Get { .. }) {
             self.read(request, way, context);

@@ -37,7 +37,7 @@ impl Cluster {
 
     fn keep_cut_where(&mut self, is_kept: &dyn Fn(Link) -> bool) {
         let mut kept = Vec::new();
-        for link in self.blueprint.roster.replicas.links() {
+        for link in self.replica_config.roster.replicas.links() {
             if is_kept(link) {
                 kept.push(link);
             }

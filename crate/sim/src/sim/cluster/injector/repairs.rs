@@ -20,7 +20,7 @@ impl Cluster {
         match kind {
             FaultKind::Crash => self.crash_for(id, lasts),
             FaultKind::Isolate => {
-                self.cut_for(id, self.blueprint.roster.replicas.without(NodeSet::only(id)), lasts);
+                self.cut_for(id, self.replica_config.roster.replicas.without(NodeSet::only(id)), lasts);
             }
             FaultKind::Cut => {
                 let peer =
@@ -74,7 +74,7 @@ impl Cluster {
         // If an earlier fault still slows this disk, only its repair knows the original speed.
         let earlier =
             self.injector.cancel_repair(|repair| matches!(repair, Repair::ResetDisk(of, _) if *of == id));
-        let own = self.blueprint.sync_of.iter().find(|&&(of, _)| of == id).map(|&(_, own)| own);
+        let own = self.replica_config.sync_of.iter().find(|&&(of, _)| of == id).map(|&(_, own)| own);
 
         self.injector.note_hit();
         self.set_disk(id, Some(sync));

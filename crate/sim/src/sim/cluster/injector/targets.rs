@@ -55,7 +55,7 @@ impl Cluster {
     /// The candidates that are neither paused nor isolated, or all if there are no such.
     fn prefer_healthy(&self, candidates: NodeSet) -> NodeSet {
         let is_healthy = |&id: &NodeId| {
-            let others = self.blueprint.roster.replicas.without(NodeSet::only(id));
+            let others = self.replica_config.roster.replicas.without(NodeSet::only(id));
             let reached = others.without(self.transport.network.cuts_from(id));
             !reached.is_empty() && !self.replicas[id.index()].is_paused()
         };
@@ -94,10 +94,10 @@ impl Cluster {
 
     /// Extends the other replicas' timers by the length of an election, so that even a distant candidate comes first.
     fn postpone_rivals(&mut self, candidate: NodeId) {
-        let rivals = self.blueprint.roster.replicas.without(NodeSet::only(candidate));
+        let rivals = self.replica_config.roster.replicas.without(NodeSet::only(candidate));
         let delay_to = |id: NodeId| {
             let (_, latency) = self.latency_between(candidate.into(), id.into(), self.now);
-            latency.after(self.blueprint.sync_at(id).max(self.blueprint.sync_at(candidate)))
+            latency.after(self.replica_config.sync_at(id).max(self.replica_config.sync_at(candidate)))
         };
         let slowest = rivals.iter().map(delay_to).max().unwrap_or_default();
 
