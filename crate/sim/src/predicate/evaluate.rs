@@ -5,7 +5,7 @@ use crate::kv::{Command, Op, Text};
 use crate::raft::{Entry, Event, Log, LogIndex, Node, NodeId, Payload, Role};
 use crate::sim::{Cluster, Record, RecordKind, Replica};
 
-use super::expression::{Expr, Order, Quantifier};
+use super::expression::{Comparator, Expr, Quantifier};
 use super::field::{Field, Many, Pair, Whole};
 use super::parse::MAX_NAMES;
 use super::value::Value;
@@ -62,7 +62,7 @@ impl Expr {
             Self::Not(one) => (!worth(one).is_true()).into(),
             Self::And(one, other) => (worth(one).is_true() && worth(other).is_true()).into(),
             Self::Or(one, other) => (worth(one).is_true() || worth(other).is_true()).into(),
-            Self::Compare(order, one, other) => order.holds(&worth(one), &worth(other)).into(),
+            Self::Compare(comparator, one, other) => comparator.holds(&worth(one), &worth(other)).into(),
             Self::Plus(one, other) => sum(&worth(one), &worth(other), |one, other| one + other),
             Self::Minus(one, other) => sum(&worth(one), &worth(other), |one, other| one - other),
             Self::Each(quantifier, _, one) => {
@@ -82,7 +82,7 @@ fn sum(one: &Value, other: &Value, add: impl FnOnce(f64, f64) -> f64) -> Value {
     one.number().zip(other.number()).map(|(one, other)| add(one, other)).into()
 }
 
-impl Order {
+impl Comparator {
     /// `none` is neither greater nor less than anything.
     fn holds(self, one: &Value, other: &Value) -> bool {
         let numbers = |compare: fn(&f64, &f64) -> bool| {

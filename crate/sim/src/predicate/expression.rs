@@ -27,7 +27,7 @@ pub(super) enum Expr {
     Not(Box<Self>),
     And(Box<Self>, Box<Self>),
     Or(Box<Self>, Box<Self>),
-    Compare(Order, Box<Self>, Box<Self>),
+    Compare(Comparator, Box<Self>, Box<Self>),
     Plus(Box<Self>, Box<Self>),
     Minus(Box<Self>, Box<Self>),
     /// A quantifier: binds a name to each replica in turn.
@@ -65,7 +65,7 @@ pub(super) struct MemoryOffset(pub usize);
 
 /// How two values are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum Comparator {
     Equal,
     Other,
     Less,
@@ -74,7 +74,7 @@ pub(super) enum Order {
     From,
 }
 
-impl Order {
+impl Comparator {
     pub const ALL: [Self; 6] = [Self::Equal, Self::Other, Self::Less, Self::UpTo, Self::More, Self::From];
 
     pub const fn sign(self) -> &'static str {
@@ -216,7 +216,7 @@ impl fmt::Display for Expr {
             }
             Self::And(one, other) => two(out, (one, AND), "and", (other, NOT)),
             Self::Or(one, other) => two(out, (one, OR), "or", (other, AND)),
-            Self::Compare(order, one, other) => two(out, (one, SUM), order.sign(), (other, SUM)),
+            Self::Compare(comparator, one, other) => two(out, (one, SUM), comparator.sign(), (other, SUM)),
             Self::Plus(one, other) => two(out, (one, SUM), "+", (other, TERM)),
             Self::Minus(one, other) => two(out, (one, SUM), "-", (other, TERM)),
             Self::Each(quantifier, name, one) if quantifier.is_sentence() => {

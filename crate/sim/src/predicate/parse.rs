@@ -7,7 +7,7 @@ use crate::raft::{NodeId, Role, Rule};
 use crate::scenario::ClusterSize;
 use crate::sim::Address;
 
-use super::expression::{Expr, Lasting, Order, Quantifier};
+use super::expression::{Comparator, Expr, Lasting, Quantifier};
 use super::field::{Field, Many, Pair, Whole};
 use super::lexer::{Token, TokenKind, tokens, wrong};
 use super::suggestion::Suggestion;
@@ -140,17 +140,20 @@ impl Parser {
     fn comparison(&mut self, expected: Option<Kind>) -> Read {
         let (left, kind) = self.sum(expected)?;
         let ordered = kind == Kind::Number;
-        let orders = Order::ALL.into_iter().filter(|order| ordered || !order.is_of_numbers());
+        let comparators =
+            Comparator::ALL.into_iter().filter(|comparator| ordered || !comparator.is_of_numbers());
         if self.at_end() && kind != Kind::Truth {
-            self.wanted.extend(orders.map(|order| Suggestion::new(order.sign(), order.about())));
+            self.wanted
+                .extend(comparators.map(|comparator| Suggestion::new(comparator.sign(), comparator.about())));
         }
-        let Some(order) = Order::ALL.into_iter().find(|order| self.kind() == &TokenKind::Sign(order.sign()))
+        let Some(comparator) =
+            Comparator::ALL.into_iter().find(|comparator| self.kind() == &TokenKind::Sign(comparator.sign()))
         else {
             return Ok((left, kind));
         };
-        if order.is_of_numbers() && !ordered && kind != Kind::Nothing {
+        if comparator.is_of_numbers() && !ordered && kind != Kind::Nothing {
             let message =
-                format!("this is {}: only numbers can be compared with {}", kind.name(), order.sign());
+                format!("this is {}: only numbers can be compared with {}", kind.name(), comparator.sign());
             return Err(wrong(self.column(), message));
         }
         self.advance();
@@ -162,13 +165,13 @@ impl Parser {
                 format!(
                     "this is {}, but the left side of {} is {}{}",
                     other.name(),
-                    order.sign(),
+                    comparator.sign(),
                     kind.name(),
                     allowed(kind)
                 ),
             ));
         }
-        Ok((Expr::Compare(order, left.into(), right.into()), Kind::Truth))
+        Ok((Expr::Compare(comparator, left.into(), right.into()), Kind::Truth))
     }
 
     fn sum(&mut self, expected: Option<Kind>) -> Read {

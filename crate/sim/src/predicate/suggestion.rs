@@ -7,7 +7,7 @@ use crate::raft::{NodeId, Rule};
 use crate::scenario::ClusterSize;
 use crate::sim::ClientId;
 
-use super::expression::{Lasting, Order, Quantifier};
+use super::expression::{Comparator, Lasting, Quantifier};
 use super::field::{OfClient, Pair, Whole};
 use super::lexer::is_word;
 use super::parse::{Parser, ROLES, wanted_behind};
@@ -98,7 +98,7 @@ impl Parser {
     }
 }
 
-impl Order {
+impl Comparator {
     pub(super) const fn about(self) -> &'static str {
         match self {
             Self::Equal => "is",

@@ -7,7 +7,7 @@ use crate::raft::Rule;
 use crate::scenario::{ClusterSize, Scenario};
 use crate::sim::{ClientId, Cluster, Record, Run, Watcher};
 
-use super::expression::{Expr, Lasting, Order, Quantifier};
+use super::expression::{Comparator, Expr, Lasting, Quantifier};
 use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Kind, Value};
 use super::wording::Quote;
@@ -619,15 +619,15 @@ fn of_kind(kind: Kind, names: usize, depth: u32) -> BoxedStrategy<Expr> {
             part(Kind::Truth).prop_map(Expr::Not),
             (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::And(one, other)),
             (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Or(one, other)),
-            (prop::sample::select(Order::ALL.to_vec()), part(Kind::Number), part(Kind::Number))
-                .prop_map(|(order, one, other)| Expr::Compare(order, one, other)),
+            (prop::sample::select(Comparator::ALL.to_vec()), part(Kind::Number), part(Kind::Number))
+                .prop_map(|(comparator, one, other)| Expr::Compare(comparator, one, other)),
             (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Compare(
-                Order::Equal,
+                Comparator::Equal,
                 one,
                 other
             )),
             (part(Kind::Text), part(Kind::Text)).prop_map(|(one, other)| Expr::Compare(
-                Order::Other,
+                Comparator::Other,
                 one,
                 other
             )),

@@ -33,7 +33,7 @@ use super::declare::{Choice, Description, Key};
 use super::declare::{Declared, declare};
 use super::values::Joining::{Learner, Voter};
 use super::values::{Asked, IfSet, Values};
-use super::{Action, Cs3700Event, Handling, Order, read as readers};
+use super::{Action, Cs3700Event, Handling, OperatorRequest, read as readers};
 
 const fn ms(time: u64) -> Micros {
     Micros::from_millis(time)
@@ -129,34 +129,34 @@ declare! {
     transfer { replica: Replica; ask: Replica }
         for PerReplica(6, "Transfer leadership");
         (id, None) = Transfer(id);
-        (id, Some(whom)) = Ask { whom, order: Order::HandOver(id) };
+        (id, Some(whom)) = Ask { whom, request: OperatorRequest::Transfer(id) };
 
     /// the replica joins as a learner, and becomes a voter as soon as it has caught up. With `"as": "learner"`, it
     /// stays a learner, or becomes one if it was a voter
     add { replica: Replica; as: Joining = Voter, ask: Replica }
         for Anyone(17, "Add a replica");
         (id, Voter, None) = Change(AddVoter(id));
-        (id, Voter, Some(whom)) = Ask { whom, order: Order::Change(AddVoter(id)) };
+        (id, Voter, Some(whom)) = Ask { whom, request: OperatorRequest::Change(AddVoter(id)) };
         (id, Learner, None) = Change(AddLearner(id));
-        (id, Learner, Some(whom)) = Ask { whom, order: Order::Change(AddLearner(id)) };
+        (id, Learner, Some(whom)) = Ask { whom, request: OperatorRequest::Change(AddLearner(id)) };
 
     /// the replica leaves the configuration
     remove { replica: Replica; ask: Replica }
         for Anyone(18, "Remove a replica");
         (id, None) = Change(Remove(id));
-        (id, Some(whom)) = Ask { whom, order: Order::Change(Remove(id)) };
+        (id, Some(whom)) = Ask { whom, request: OperatorRequest::Change(Remove(id)) };
 
     /// the replica `by` joins as a learner, and takes the place of the voter `replica` as soon as it has caught up
     replace { replica: Replica, by: Replica; ask: Replica } read_by replace
         for Anyone(19, "Replace a replica");
         (old, new, None) = Change(Replace { old, new });
-        (old, new, Some(whom)) = Ask { whom, order: Order::Change(Replace { old, new }) };
+        (old, new, Some(whom)) = Ask { whom, request: OperatorRequest::Change(Replace { old, new }) };
 
     /// exactly these replicas take part: `"voters": ["S3", "S4", "S5"], "learners": ["S2"]`
     configure { voters: Replicas; learners: Replicas, ask: Replica } read_by configure
         for Anyone(20, "Choose a whole configuration");
         (voters, learners, None) = Change(Configure { voters, learners });
-        (voters, learners, Some(whom)) = Ask { whom, order: Order::Change(Configure { voters, learners }) };
+        (voters, learners, Some(whom)) = Ask { whom, request: OperatorRequest::Change(Configure { voters, learners }) };
 
     /// these settings change, and the others stay: `"network": { "loss": 0.2 }`. `raft.resend_adapts`,
     /// `asking.sessions_kept` and `workload.course` cannot change

@@ -91,12 +91,12 @@ pub enum Action {
     AlignTimers,
     /// Election timers run out one after the other, in the order of the replicas, evenly over the election timeouts.
     SpreadTimers,
-    /// This replica gets an order meant for a leader, whether it leads or not.
+    /// This replica gets a request meant for a leader, whether it leads or not.
     Ask {
         /// The replica.
         whom: NodeId,
-        /// The order.
-        order: Order,
+        /// The request.
+        request: OperatorRequest,
     },
     /// A fault of a replica's host.
     Host(NodeId, HostFault),
@@ -125,9 +125,9 @@ impl Action {
 
 /// An operator's request to a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum OperatorRequest {
     /// Transfer the leadership to this replica.
-    HandOver(NodeId),
+    Transfer(NodeId),
     /// Change the membership.
     Change(Change),
 }

@@ -5,8 +5,8 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
 
 use crate::scenario::settings::{ROWS, can_change};
 use crate::scenario::{
-    Action, Caption, ClientId, ClientSettings, Cs3700Event, Cue, GraderVersion, Handling, MessageId, Order,
-    Scenario, SettingsChange, Target, Workload, read_action,
+    Action, Caption, ClientId, ClientSettings, Cs3700Event, Cue, GraderVersion, Handling, MessageId,
+    OperatorRequest, Scenario, SettingsChange, Target, Workload, read_action,
 };
 
 fn read(text: &str) -> Scenario {
@@ -614,10 +614,14 @@ fn configuration_changes_are_read_and_checked() {
     ] {
         assert_eq!(action(text), Action::Change(change), "{text}");
         let asked = text.replace('}', r#", "ask": "S4"}"#);
-        assert_eq!(action(&asked), Action::Ask { whom: s4, order: Order::Change(change) }, "{asked}");
+        assert_eq!(
+            action(&asked),
+            Action::Ask { whom: s4, request: OperatorRequest::Change(change) },
+            "{asked}"
+        );
     }
     let transfer = r#"{"do": "transfer", "replica": "S2", "ask": "S1"}"#;
-    assert_eq!(action(transfer), Action::Ask { whom: s1, order: Order::HandOver(s2) });
+    assert_eq!(action(transfer), Action::Ask { whom: s1, request: OperatorRequest::Transfer(s2) });
     for (text, said) in [
         (
             r#"{"do": "add", "replica": "S4", "as": "leader"}"#,

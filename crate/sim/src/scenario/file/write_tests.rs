@@ -9,8 +9,8 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 
 use crate::scenario::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
 use crate::scenario::{
-    Action, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
-    SettingsChange, Target, TimedAction, Workload, read_action, write_action,
+    Action, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, Link, MessageId, OperatorRequest,
+    Scenario, SettingsChange, Target, TimedAction, Workload, read_action, write_action,
 };
 
 const REPLICAS: u8 = 5;
@@ -139,8 +139,10 @@ fn actions() -> impl Strategy<Value = Action> {
         nodes().prop_map(Action::CrashTorn),
         nodes().prop_map(Action::Compact),
         changes().prop_map(Action::Change),
-        (nodes(), changes()).prop_map(|(whom, what)| Action::Ask { whom, order: Order::Change(what) }),
-        (nodes(), nodes()).prop_map(|(whom, to)| Action::Ask { whom, order: Order::HandOver(to) }),
+        (nodes(), changes())
+            .prop_map(|(whom, what)| Action::Ask { whom, request: OperatorRequest::Change(what) }),
+        (nodes(), nodes())
+            .prop_map(|(whom, to)| Action::Ask { whom, request: OperatorRequest::Transfer(to) }),
     ]
 }
 

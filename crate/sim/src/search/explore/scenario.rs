@@ -7,7 +7,8 @@ use crate::check::Checker;
 use crate::kv::Op;
 use crate::raft::{Change, Micros};
 use crate::scenario::{
-    Action, Caption, Cue, Handling, MessageId, NetworkSettings, Order, Scenario, Target, TimedAction,
+    Action, Caption, Cue, Handling, MessageId, NetworkSettings, OperatorRequest, Scenario, Target,
+    TimedAction,
 };
 use crate::sim::{Body, ClientId, Reply, Run};
 
@@ -66,7 +67,11 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
             }
             Input::Get(_) => act(&mut run, asked, request(Op::Get { key: "x".into() })),
             Input::Remove(id) => {
-                act(&mut run, at, Action::Ask { whom: me, order: Order::Change(Change::Remove(id)) });
+                act(
+                    &mut run,
+                    at,
+                    Action::Ask { whom: me, request: OperatorRequest::Change(Change::Remove(id)) },
+                );
             }
             Input::Crash => {
                 act(&mut run, at, Action::Crash(me));

@@ -8,15 +8,15 @@
 //! The operator does not know the cluster. It is told who leads and how replicas react, and returns what to ask.
 
 use crate::raft::{Change, Event, Node, NodeId, Term};
-use crate::scenario::Order;
+use crate::scenario::OperatorRequest;
 use crate::trace::record::{Record, RecordKind};
 
-/// An order, and the replica that gets it.
+/// A request, and the replica that gets it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) struct OrderRequest {
+pub(in crate::sim) struct AddressedRequest {
     pub to: NodeId,
-    pub order: Order,
-    /// Whether the user chose this replica. Otherwise the order is for the current leader.
+    pub request: OperatorRequest,
+    /// Whether the user chose this replica. Otherwise the request is for the current leader.
     pub is_explicit: bool,
 }
 
@@ -35,30 +35,35 @@ struct Unfinished {
 }
 
 impl Operator {
-    /// Chooses the replica that gets an order. `None` if there is nobody to ask.
-    pub fn address(&mut self, order: Order, leader: Option<NodeId>) -> Option<OrderRequest> {
-        let to = match (leader, order) {
+    /// Chooses the replica that gets a request. `None` if there is nobody to ask.
+    pub fn address(&mut self, request: OperatorRequest, leader: Option<NodeId>) -> Option<AddressedRequest> {
+        let to = match (leader, request) {
             (Some(leader), _) => leader,
             // The transfer's target will report that it does not lead.
-            (None, Order::HandOver(to)) => to,
+            (None, OperatorRequest::Transfer(to)) => to,
             // A new change replaces an earlier one, even if it reaches nobody.
-            (None, Order::Change(_)) => {
+            (None, OperatorRequest::Change(_)) => {
                 self.unfinished = None;
                 return None;
             }
         };
 
-        Some(OrderRequest { to, order, is_explicit: false })
+        Some(AddressedRequest { to, request, is_explicit: false })
     }
 
-    /// Notes how a replica reacted to an order. `receiver` is that replica, and its term when it was asked.
-    pub fn observe(&mut self, request: OrderRequest, receiver: Option<(NodeId, Term)>, reaction: &[Record]) {
-        let Order::Change(change) = request.order else { return };
+    /// Notes how a replica reacted to a request. `receiver` is that replica, and its term when it was asked.
+    pub fn observe(
+        &mut self,
+        addressed: AddressedRequest,
+        receiver: Option<(NodeId, Term)>,
+        reaction: &[Record],
+    ) {
+        let OperatorRequest::Change(change) = addressed.request else { return };
         let was_accepted =
             reaction.iter().any(|record| matches!(record.kind, RecordKind::Node(Event::ChangeBegun { .. })));
 
         let earlier = self.unfinished;
-        self.unfinished = match (was_accepted, request.is_explicit) {
+        self.unfinished = match (was_accepted, addressed.is_explicit) {
             (true, false) => Some(Unfinished { change, accepted_by: receiver }),
             // A refused change is not retried. Neither is an earlier one, unless this leader is still working on it.
             (false, false) => earlier.filter(|earlier| earlier.accepted_by == receiver),
@@ -102,8 +107,8 @@ impl Operator {
     }
 
     /// Takes the change that is requested again.
-    pub fn take_retry(&mut self) -> Option<Order> {
-        self.unfinished.take().map(|unfinished| Order::Change(unfinished.change))
+    pub fn take_retry(&mut self) -> Option<OperatorRequest> {
+        self.unfinished.take().map(|unfinished| OperatorRequest::Change(unfinished.change))
     }
 }
 
@@ -128,7 +133,7 @@ mod tests {
     /// The operator after this replica has accepted the change.
     fn accepted(change: Change, by: (NodeId, Term)) -> Operator {
         let mut operator = Operator::default();
-        let ask = operator.address(Order::Change(change), Some(by.0)).expect("somebody leads");
+        let ask = operator.address(OperatorRequest::Change(change), Some(by.0)).expect("somebody leads");
         operator.observe(ask, Some(by), &[begun()]);
         operator
     }
@@ -149,7 +154,7 @@ mod tests {
         let mut operator = accepted(REMOVE, (id, Term(term.0 - 1)));
         assert!(!operator.should_retry(None), "nobody leads");
         assert!(operator.should_retry(Some(leader)), "it leads in a later term");
-        assert_eq!(operator.take_retry(), Some(Order::Change(REMOVE)));
+        assert_eq!(operator.take_retry(), Some(OperatorRequest::Change(REMOVE)));
         assert!(!operator.has_unfinished());
 
         let mut operator = accepted(REMOVE, (id, term));
@@ -169,13 +174,13 @@ mod tests {
     #[test]
     fn without_a_leader_only_a_transfer_is_asked_for() {
         let mut operator = accepted(REMOVE, (NodeId(0), Term(1)));
-        let order = Order::HandOver(NodeId(2));
+        let request = OperatorRequest::Transfer(NodeId(2));
         assert_eq!(
-            operator.address(order, None),
-            Some(OrderRequest { to: NodeId(2), order, is_explicit: false })
+            operator.address(request, None),
+            Some(AddressedRequest { to: NodeId(2), request, is_explicit: false })
         );
         assert!(operator.has_unfinished());
-        assert_eq!(operator.address(Order::Change(REMOVE), None), None);
+        assert_eq!(operator.address(OperatorRequest::Change(REMOVE), None), None);
         assert!(!operator.has_unfinished());
     }
 
@@ -190,11 +195,15 @@ mod tests {
             (true, true, (NodeId(1), Term(1)), true),
         ] {
             let mut operator = accepted(REMOVE, by);
-            let order = Order::Change(Change::Remove(NodeId(3)));
+            let request = OperatorRequest::Change(Change::Remove(NodeId(3)));
             let reaction = if is_begun { vec![begun()] } else { Vec::new() };
-            operator.observe(OrderRequest { to: asked.0, order, is_explicit }, Some(asked), &reaction);
+            operator.observe(AddressedRequest { to: asked.0, request, is_explicit }, Some(asked), &reaction);
             let left = operator.take_retry();
-            assert_eq!(left, remains.then_some(Order::Change(REMOVE)), "{is_explicit} {is_begun} {asked:?}");
+            assert_eq!(
+                left,
+                remains.then_some(OperatorRequest::Change(REMOVE)),
+                "{is_explicit} {is_begun} {asked:?}"
+            );
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Most runs have no such replica. Their events skip all of this, because `Cluster::may_block` is false.
 
 use crate::raft::{Micros, NodeId};
-use crate::scenario::{Address, MessageId, Order};
+use crate::scenario::{Address, MessageId, OperatorRequest};
 use crate::sim::network::envelope::{Envelope, Outcome};
 use crate::sim::network::transport::Slot;
 use crate::sim::replica::backlog::Backlog;
@@ -50,8 +50,8 @@ impl Cluster {
             return true;
         }
 
-        let Some(request) = replica.backlog.orders.pop_front() else { return false };
-        self.execute_delayed_order(request);
+        let Some(addressed) = replica.backlog.operator_requests.pop_front() else { return false };
+        self.execute_delayed_operator_request(addressed);
         self.refresh_deadline(id);
         true
     }
@@ -90,7 +90,7 @@ impl Cluster {
 
     /// Empties the backlog of a replica that has crashed.
     fn discard_backlog(&mut self, id: NodeId) {
-        let Backlog { unread, orders } = std::mem::take(&mut self.replicas[id.index()].backlog);
+        let Backlog { unread, operator_requests } = std::mem::take(&mut self.replicas[id.index()].backlog);
 
         for (_, slot) in unread {
             if let Some(envelope) = self.transport.take(slot) {
@@ -98,10 +98,10 @@ impl Cluster {
             }
         }
 
-        for request in orders {
-            if request.is_explicit {
+        for addressed in operator_requests {
+            if addressed.is_explicit {
                 self.record(Some(id.into()), RecordKind::AskedWhileDown);
-            } else if let Order::Change(change) = request.order {
+            } else if let OperatorRequest::Change(change) = addressed.request {
                 self.operator.ask_next_leader(change);
             }
         }

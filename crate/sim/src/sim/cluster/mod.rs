@@ -11,7 +11,7 @@ pub(crate) mod injector;
 mod lost_entries;
 mod no_effect;
 pub(crate) mod notice;
-mod orders;
+mod operator_requests;
 pub(crate) mod perform;
 mod regions;
 pub(crate) mod setup;

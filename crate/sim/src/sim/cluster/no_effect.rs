@@ -2,7 +2,7 @@
 //! each action, in Rust and in JavaScript.
 
 use crate::raft::{Event, NodeId, Role};
-use crate::scenario::{Action, ClusterAction, Cs3700Event, FaultKind, HostFault, Order};
+use crate::scenario::{Action, ClusterAction, Cs3700Event, FaultKind, HostFault, OperatorRequest};
 use crate::sim::replica::Replica;
 use crate::trace::narrate::describe;
 use crate::trace::record::{Record, RecordKind};
@@ -52,7 +52,7 @@ impl Cluster {
                 let reason = self.why_not_running(id);
                 Some(reason.unwrap_or_else(|| format!("{id} has applied no entry that it could compact")))
             }
-            Action::Transfer(id) | Action::Ask { order: Order::HandOver(id), .. } => {
+            Action::Transfer(id) | Action::Ask { request: OperatorRequest::Transfer(id), .. } => {
                 self.why_not_running(id).map(|reason| format!("{reason}, so it cannot take over"))
             }
             Action::AlignTimers | Action::SpreadTimers

@@ -44,7 +44,7 @@ impl Cluster {
             Action::Heal(links) => self.set_cuts(links, false),
             Action::HealAll => self.heal_all(),
             Action::Request { client, to, op, way } => self.ask(*client, *to, op.clone(), *way),
-            Action::Transfer(_) | Action::Change(_) | Action::Ask { .. } => self.order(action),
+            Action::Transfer(_) | Action::Change(_) | Action::Ask { .. } => self.operate(action),
             Action::Tune(change) => self.tune(change),
             Action::Cs3700(event) => self.cs3700_event(*event),
             Action::Host(id, fault) => self.inject_fault(*id, *fault),

@@ -169,7 +169,7 @@ impl Cluster {
 
         match successor {
             Some(successor) if restart.transfer && self.is_newest_leader(id) => {
-                self.order(&Action::Transfer(successor));
+                self.operate(&Action::Transfer(successor));
 
                 // After an election timeout, the transfer has either succeeded or been given up.
                 let (_, timeout) = self.election_timeout_of(id, self.now);

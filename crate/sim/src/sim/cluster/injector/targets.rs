@@ -84,7 +84,7 @@ impl Cluster {
             Some(leader) if candidates.contains(leader) => {
                 self.record_no_effect(&format!("{leader} already leads"));
             }
-            Some(_) => self.order(&Action::Transfer(successor)),
+            Some(_) => self.operate(&Action::Transfer(successor)),
             None => {
                 self.postpone_rivals(successor);
                 self.with_replica(successor, Replica::time_out);

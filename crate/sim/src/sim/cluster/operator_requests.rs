@@ -1,8 +1,8 @@
-//! Delivers the `operator`'s orders to replicas: leadership transfers and membership changes.
+//! Delivers the `operator`'s requests to replicas: leadership transfers and membership changes.
 
 use crate::raft::{Change, Log, Node, NodeSet, Term};
-use crate::scenario::{Action, Order, write_action};
-use crate::sim::clients::operator::OrderRequest;
+use crate::scenario::{Action, OperatorRequest, write_action};
+use crate::sim::clients::operator::AddressedRequest;
 use crate::sim::replica::Replica;
 use crate::trace::record::RecordKind;
 
@@ -13,9 +13,9 @@ impl Cluster {
     /// Handles an action that only a leader can carry out.
     #[cold]
     #[inline(never)]
-    pub(super) fn order(&mut self, action: &Action) {
+    pub(super) fn operate(&mut self, action: &Action) {
         if let &Action::Transfer(to) = action {
-            self.order_leader(Order::HandOver(to));
+            self.request_from_leader(OperatorRequest::Transfer(to));
             return;
         }
 
@@ -23,72 +23,73 @@ impl Cluster {
         self.transport.hash.mix_bytes(write_action(action).as_bytes());
 
         match *action {
-            Action::Change(change) => self.order_leader(Order::Change(change)),
-            Action::Ask { whom, order } => {
-                self.submit_order(OrderRequest { to: whom, order, is_explicit: true });
+            Action::Change(change) => self.request_from_leader(OperatorRequest::Change(change)),
+            Action::Ask { whom, request } => {
+                self.submit_operator_request(AddressedRequest { to: whom, request, is_explicit: true });
             }
-            _ => unreachable!("only orders are declared with this effect"),
+            _ => unreachable!("only the operator's requests are declared with this effect"),
         }
     }
 
-    /// Gives an order to the current leader.
+    /// Gives a request to the current leader.
     #[inline(never)]
-    fn order_leader(&mut self, order: Order) {
+    fn request_from_leader(&mut self, request: OperatorRequest) {
         let leader = self.newest_leader().map(Node::id);
-        let Some(request) = self.operator.address(order, leader) else {
+        let Some(addressed) = self.operator.address(request, leader) else {
             self.record(None, RecordKind::NobodyLeads);
             return;
         };
 
-        // Without a leader the order will be refused, and that need not wait for a disk.
-        if leader.is_some() || self.replica(request.to).is_some_and(Replica::is_paused) {
-            self.submit_order(request);
+        // Without a leader the request will be refused, and that need not wait for a disk.
+        if leader.is_some() || self.replica(addressed.to).is_some_and(Replica::is_paused) {
+            self.submit_operator_request(addressed);
         } else {
-            self.execute_order(request);
+            self.execute_operator_request(addressed);
         }
     }
 
-    /// Gives an order to a replica now, or puts it into the replica's backlog.
-    fn submit_order(&mut self, request: OrderRequest) {
-        if let Some(replica) = self.replicas.get_mut(request.to.index())
+    /// Gives a request to a replica now, or puts it into the replica's backlog.
+    fn submit_operator_request(&mut self, addressed: AddressedRequest) {
+        if let Some(replica) = self.replicas.get_mut(addressed.to.index())
             && (replica.is_blocked(self.now, &self.replica_config) || !replica.backlog.is_empty())
         {
-            replica.backlog.orders.push_back(request);
-            self.refresh_deadline(request.to);
+            replica.backlog.operator_requests.push_back(addressed);
+            self.refresh_deadline(addressed.to);
         } else {
-            self.execute_order(request);
+            self.execute_operator_request(addressed);
         }
     }
 
-    /// Handles an order that has waited in a backlog. The leader may have changed meanwhile.
-    pub(super) fn execute_delayed_order(&mut self, request: OrderRequest) {
+    /// Handles a request that has waited in a backlog. The leader may have changed meanwhile.
+    pub(super) fn execute_delayed_operator_request(&mut self, addressed: AddressedRequest) {
         let leader = self.newest_leader().map(Node::id);
-        if request.is_explicit || leader == Some(request.to) {
-            self.execute_order(request);
+        if addressed.is_explicit || leader == Some(addressed.to) {
+            self.execute_operator_request(addressed);
             return;
         }
 
-        match (leader, request.order) {
-            (None, Order::Change(change)) => self.operator.ask_next_leader(change),
-            _ => self.order_leader(request.order),
+        match (leader, addressed.request) {
+            (None, OperatorRequest::Change(change)) => self.operator.ask_next_leader(change),
+            _ => self.request_from_leader(addressed.request),
         }
     }
 
-    /// Passes an order to a replica's node, which refuses it unless it leads.
-    fn execute_order(&mut self, request: OrderRequest) {
-        let receiver = self.replica(request.to).and_then(Replica::node).map(|node| (node.id(), node.term()));
-        if request.is_explicit && receiver.is_none() {
-            self.record(Some(request.to.into()), RecordKind::AskedWhileDown);
+    /// Passes a request to a replica's node, which refuses it unless it leads.
+    fn execute_operator_request(&mut self, addressed: AddressedRequest) {
+        let receiver =
+            self.replica(addressed.to).and_then(Replica::node).map(|node| (node.id(), node.term()));
+        if addressed.is_explicit && receiver.is_none() {
+            self.record(Some(addressed.to.into()), RecordKind::AskedWhileDown);
             return;
         }
 
         let first_record = self.records.len();
-        self.with_replica(request.to, |replica, context| match request.order {
-            Order::HandOver(to) => replica.transfer(to, context),
-            Order::Change(change) => replica.change(change, context),
+        self.with_replica(addressed.to, |replica, context| match addressed.request {
+            OperatorRequest::Transfer(to) => replica.transfer(to, context),
+            OperatorRequest::Change(change) => replica.change(change, context),
         });
 
-        self.operator.observe(request, receiver, &self.records[first_record..]);
+        self.operator.observe(addressed, receiver, &self.records[first_record..]);
     }
 
     /// Whether exactly these voters are the committed configuration, and no other change is under way.
@@ -125,16 +126,18 @@ impl Cluster {
     /// The last change that waits in a backlog, unless it is for a replica that will refuse it as a follower.
     pub fn waiting_change(&self) -> Option<Change> {
         let leader = self.newest_leader().map(Node::id);
-        let mut requests = self.replicas.iter().flat_map(|replica| &replica.backlog.orders).rev();
+        let mut requests = self.replicas.iter().flat_map(|replica| &replica.backlog.operator_requests).rev();
 
-        requests.find_map(|request| match request.order {
-            Order::Change(change) if !request.is_explicit || Some(request.to) == leader => Some(change),
+        requests.find_map(|addressed| match addressed.request {
+            OperatorRequest::Change(change) if !addressed.is_explicit || Some(addressed.to) == leader => {
+                Some(change)
+            }
             _ => None,
         })
     }
 
     fn has_waiting_orders(&self, node: &Node) -> bool {
-        !self.replicas[node.id().index()].backlog.orders.is_empty()
+        !self.replicas[node.id().index()].backlog.operator_requests.is_empty()
     }
 
     /// Asks the current leader for a change that an earlier one did not finish.
@@ -142,9 +145,9 @@ impl Cluster {
     pub(super) fn retry_change(&mut self) {
         let leader = self.newest_leader().map(|leader| leader.id().into());
 
-        if let Some(order) = self.operator.take_retry() {
+        if let Some(request) = self.operator.take_retry() {
             self.record(leader, RecordKind::ChangeAskedAgain);
-            self.order_leader(order);
+            self.request_from_leader(request);
         }
     }
 }
