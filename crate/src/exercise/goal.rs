@@ -2,7 +2,7 @@
 
 use crate::check::Checker;
 use crate::check::linearizability::{self, History, Model, check};
-use crate::predicate::{Predicate, Sight};
+use crate::predicate::{EvalContext, Predicate};
 use crate::sim::{Cluster, Record, Watcher};
 
 /// The step limit of the linearizability check.
@@ -72,11 +72,11 @@ impl GoalWatcher {
     }
 
     fn look(&mut self, cluster: &Cluster, records: &[Record]) {
-        let sight = Sight { cluster, checker: &self.checker, records };
+        let context = EvalContext { cluster, checker: &self.checker, records };
         for (part, held) in self.parts.iter_mut().zip(&mut self.held) {
             if let Test::Holds(predicate) = &mut part.test {
-                predicate.see(&sight);
-                *held = predicate.holds(&sight);
+                predicate.see(&context);
+                *held = predicate.holds(&context);
             }
         }
         self.apply_steps();

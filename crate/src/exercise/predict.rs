@@ -1,6 +1,6 @@
 //! Predictions: the student sees the start of a run and answers questions about the rest.
 
-use crate::predicate::{Expression, Sight, Value};
+use crate::predicate::{EvalContext, Expression, Value};
 use crate::raft::Micros;
 use crate::sim::Scenario;
 
@@ -52,8 +52,9 @@ impl Predict {
         let hash = attempt.hash();
         let answers = self.questions.iter().map(|question| {
             attempt.run_until(question.at).then(|| {
-                let sight = Sight { cluster: attempt.cluster(), checker: attempt.checker(), records: &[] };
-                question.answer.value(&sight)
+                let context =
+                    EvalContext { cluster: attempt.cluster(), checker: attempt.checker(), records: &[] };
+                question.answer.value(&context)
             })
         });
         let answers = answers.collect();

@@ -46,13 +46,13 @@ fn lesson(path: &Path) -> Lesson {
 
 /// What a run breaks, and whether anyone leads in its second half.
 #[derive(Default)]
-struct Sight {
+struct Observations {
     checker: Checker,
     half: Micros,
     leads: bool,
 }
 
-impl Watcher for Sight {
+impl Watcher for Observations {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
         let mut nodes = cluster.replicas().iter().filter_map(|replica| replica.node());
@@ -60,7 +60,7 @@ impl Watcher for Sight {
     }
 }
 
-impl Sight {
+impl Observations {
     fn broken(&self) -> Vec<Invariant> {
         self.checker.violations().iter().map(|violation| violation.invariant).collect()
     }
@@ -71,9 +71,9 @@ impl Lesson {
         self.scenario.end.unwrap_or(SHORT)
     }
 
-    fn run(&self, rules: Rules) -> Sight {
-        let sight = Sight { half: Micros(self.end().0 / 2), ..Sight::default() };
-        let mut run = Run::new(&Scenario { rules, ..self.scenario.clone() }, sight);
+    fn run(&self, rules: Rules) -> Observations {
+        let seen = Observations { half: Micros(self.end().0 / 2), ..Observations::default() };
+        let mut run = Run::new(&Scenario { rules, ..self.scenario.clone() }, seen);
         run.run_until(self.end());
         run.watcher
     }
@@ -103,14 +103,14 @@ fn capitalised(word: &str) -> String {
 fn without_its_rule_a_scenario_breaks_what_the_rule_protects() {
     for lesson in lessons() {
         let Lesson { file, rule, scenario } = &lesson;
-        let sight = lesson.run(scenario.rules);
+        let seen = lesson.run(scenario.rules);
         match without(*rule) {
-            Breaks::Only(invariant) => assert_eq!(sight.broken(), [invariant], "{file}"),
+            Breaks::Only(invariant) => assert_eq!(seen.broken(), [invariant], "{file}"),
             Breaks::Among(named, invariants) => {
-                assert_eq!(sight.broken(), invariants, "{file}");
+                assert_eq!(seen.broken(), invariants, "{file}");
                 assert!(invariants.contains(&named), "{file}: {named:?} is what {rule} is there for");
             }
-            Breaks::Liveness => assert_eq!((sight.broken(), sight.leads), (vec![], false), "{file}"),
+            Breaks::Liveness => assert_eq!((seen.broken(), seen.leads), (vec![], false), "{file}"),
         }
     }
 }
@@ -118,9 +118,9 @@ fn without_its_rule_a_scenario_breaks_what_the_rule_protects() {
 #[test]
 fn with_its_rule_the_same_scenario_breaks_nothing() {
     for lesson in lessons() {
-        let sight = lesson.run(Rules::default());
-        assert_eq!(sight.checker.violation(), None, "{}", lesson.file);
-        let lives = sight.leads || !matches!(without(lesson.rule), Breaks::Liveness);
+        let seen = lesson.run(Rules::default());
+        assert_eq!(seen.checker.violation(), None, "{}", lesson.file);
+        let lives = seen.leads || !matches!(without(lesson.rule), Breaks::Liveness);
         assert!(lives, "{}: someone leads in the end", lesson.file);
     }
 }

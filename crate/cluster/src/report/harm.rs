@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_raft::kv::{Command, DecodeCache, Op, SessionRules};
 use playground_raft::raft::{LogIndex, Payload};
 use playground_sim::check::{Checker, Invariant, Violation};
-use playground_sim::predicate::Sight;
+use playground_sim::predicate::EvalContext;
 use playground_sim::sim::{Cluster, Replica};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ type Committed<'a> = (LogIndex, &'a Rc<[u8]>);
 
 impl Harm {
     /// The harm of a run that has stopped at its first violation.
-    pub(crate) fn of(&Sight { cluster, checker, .. }: &Sight<'_>) -> Self {
+    pub(crate) fn of(&EvalContext { cluster, checker, .. }: &EvalContext<'_>) -> Self {
         let Some(violation) = checker.violation() else { return Self::NoWrite };
         let Some(replica) = violation.replicas.first().and_then(|&id| cluster.replica(id)) else {
             return Self::NoWrite;

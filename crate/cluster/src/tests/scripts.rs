@@ -250,8 +250,8 @@ fn the_shorter_run_of_a_stale_read_keeps_the_write_that_the_get_misses() {
         assert_eq!(shorter.look(Harm::of), Harm::StaleValue);
 
         // The leader that answers has not applied the last put of x.
-        let values = shorter.look(|sight| {
-            let leaders = sight
+        let values = shorter.look(|context| {
+            let leaders = context
                 .cluster
                 .replicas()
                 .iter()

@@ -6,7 +6,7 @@ use crate::raft::Micros;
 use crate::scenario::ClusterSize;
 use crate::sim::{Cluster, Replica};
 
-use super::{Expression, Predicate, Sight};
+use super::{EvalContext, Expression, Predicate};
 
 /// A predicate about a single moment.
 #[derive(Debug)]
@@ -25,14 +25,14 @@ impl Awaited {
 
     /// Whether it holds after the last event.
     #[must_use]
-    pub fn holds(&self, sight: &Sight<'_>) -> bool {
-        self.0.holds(sight)
+    pub fn holds(&self, context: &EvalContext<'_>) -> bool {
+        self.0.holds(context)
     }
 
     /// Whether it holds at the end of a wait. A cluster's `time` is that of its last event, which may be long ago.
     #[must_use]
-    pub fn holds_at(&self, sight: &Sight<'_>, now: Micros) -> bool {
-        self.holds(&Sight { cluster: &sight.cluster.idle_until(now), ..*sight })
+    pub fn holds_at(&self, context: &EvalContext<'_>, now: Micros) -> bool {
+        self.holds(&EvalContext { cluster: &context.cluster.idle_until(now), ..*context })
     }
 }
 

@@ -5,7 +5,7 @@ use crate::raft::Micros;
 use crate::scenario::ClusterSize;
 use crate::sim::{Caption, Cue, Scenario};
 
-use super::{Predicate, Sight};
+use super::{EvalContext, Predicate};
 
 /// A scenario's captions, and how many have appeared. They appear in order: each can appear from the moment
 /// of the previous one on, including that same moment.
@@ -38,17 +38,17 @@ impl Captions {
     }
 
     /// How many captions have appeared by now. Call this at the start of a run and after each event.
-    pub fn come(&mut self, sight: &Sight<'_>) -> usize {
-        let now = sight.cluster.now();
+    pub fn come(&mut self, context: &EvalContext<'_>) -> usize {
+        let now = context.cluster.now();
         // Temporal operators cover the whole run, including the time before a caption's turn.
         for cue in &mut self.cues[self.come..] {
             if let Moment::When(predicate) = cue {
-                predicate.see(sight);
+                predicate.see(context);
             }
         }
         while self.cues.get(self.come).is_some_and(|cue| match cue {
             Moment::At(at) => *at <= now,
-            Moment::When(predicate) => predicate.holds(sight),
+            Moment::When(predicate) => predicate.holds(context),
         }) {
             self.come += 1;
         }
@@ -89,7 +89,7 @@ mod tests {
     impl Watcher for Audience {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             self.checker.see(cluster, records);
-            let come = self.captions.come(&Sight { cluster, checker: &self.checker, records });
+            let come = self.captions.come(&EvalContext { cluster, checker: &self.checker, records });
             self.seen.resize(come, cluster.now().0);
         }
     }

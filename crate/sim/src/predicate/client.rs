@@ -6,7 +6,7 @@ use crate::json::BadInput;
 use crate::kv::Text;
 use crate::sim::{ClientId, ClientOperation, Reply};
 
-use super::evaluate::Sight;
+use super::evaluate::EvalContext;
 use super::expression::Expr;
 use super::field::OfClient;
 use super::lexer::wrong;
@@ -44,8 +44,8 @@ impl Parser {
 }
 
 impl OfClient {
-    pub(super) fn value(self, id: ClientId, sight: &Sight<'_>) -> Value {
-        let clients = sight.cluster.clients();
+    pub(super) fn value(self, id: ClientId, context: &EvalContext<'_>) -> Value {
+        let clients = context.cluster.clients();
         let Some(inbox) = clients.inbox(id) else { return Value::None };
         let operation = |index: Option<usize>| clients.history().get(index?);
         let asked = |operation: &ClientOperation| Text::from(operation.op.to_string().as_str());

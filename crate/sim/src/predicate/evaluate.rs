@@ -13,7 +13,7 @@ use super::wording::Quote;
 
 /// The moment to evaluate: the cluster after an event, and that event's records.
 #[derive(Clone, Copy, Debug)]
-pub struct Sight<'a> {
+pub struct EvalContext<'a> {
     /// The cluster.
     pub cluster: &'a Cluster,
     /// Knows the invariants broken so far.
@@ -27,36 +27,43 @@ pub(super) type Named = [NodeId; MAX_NAMES];
 
 impl Expr {
     /// Its value, given the state of its temporal operators.
-    pub(super) fn worth(&self, sight: &Sight<'_>, memory: &[bool]) -> Value {
-        self.value(sight, memory, &mut [NodeId(0); MAX_NAMES], 0)
+    pub(super) fn worth(&self, context: &EvalContext<'_>, memory: &[bool]) -> Value {
+        self.value(context, memory, &mut [NodeId(0); MAX_NAMES], 0)
     }
 
     /// Its value, with these replicas bound to names.
-    pub(super) fn value(&self, sight: &Sight<'_>, memory: &[bool], named: &mut Named, names: usize) -> Value {
-        let mut worth = |part: &Self| part.value(sight, memory, named, names);
+    pub(super) fn value(
+        &self,
+        context: &EvalContext<'_>,
+        memory: &[bool],
+        named: &mut Named,
+        names: usize,
+    ) -> Value {
+        let mut worth = |part: &Self| part.value(context, memory, named, names);
         match self {
             Self::Literal(value) => value.clone(),
-            Self::Whole(whole) => whole.value(sight),
+            Self::Whole(whole) => whole.value(context),
             Self::Variable(_, index) => named.get(*index).copied().into(),
-            Self::Field(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, sight)),
+            Self::Field(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, context)),
             Self::Many(of, many, key) => {
                 let (of, key) = (worth(of).replica(), worth(key));
-                of.map_or(Value::None, |id| many.value(id, &key, sight))
+                of.map_or(Value::None, |id| many.value(id, &key, context))
             }
             Self::Pair(pair, one, other) => {
                 let both = worth(one).replica().zip(worth(other).replica());
-                both.map_or(Value::None, |both| pair.value(both, sight))
+                both.map_or(Value::None, |both| pair.value(both, context))
             }
-            Self::Client(id, field) => field.value(*id, sight),
-            Self::Says(text) => sight.says(text).into(),
-            Self::Broken(invariant) => sight.is_broken(*invariant).into(),
+            Self::Client(id, field) => field.value(*id, context),
+            Self::Says(text) => context.says(text).into(),
+            Self::Broken(invariant) => context.is_broken(*invariant).into(),
             Self::Lasting(lasting, _, offset) => {
-                let held = offset.of(&named[..names], sight).is_some_and(|at| memory.get(at) == Some(&true));
+                let held =
+                    offset.of(&named[..names], context).is_some_and(|at| memory.get(at) == Some(&true));
                 lasting.by(held).into()
             }
             // The second bit says whether the sequence is complete.
             Self::Then(_, _, offset) => {
-                let at = offset.of(&named[..names], sight).map(|at| at + offset.half(names, sight));
+                let at = offset.of(&named[..names], context).map(|at| at + offset.half(names, context));
                 at.is_some_and(|at| memory.get(at) == Some(&true)).into()
             }
             Self::Not(one) => (!worth(one).is_true()).into(),
@@ -66,11 +73,11 @@ impl Expr {
             Self::Plus(one, other) => sum(&worth(one), &worth(other), |one, other| one + other),
             Self::Minus(one, other) => sum(&worth(one), &worth(other), |one, other| one - other),
             Self::Each(quantifier, _, one) => {
-                let values = (0..sight.cluster.replicas().len()).map(|id| {
+                let values = (0..context.cluster.replicas().len()).map(|id| {
                     if let Some(bound) = named.get_mut(names) {
                         *bound = NodeId(id as u8);
                     }
-                    one.value(sight, memory, named, names + 1)
+                    one.value(context, memory, named, names + 1)
                 });
                 quantifier.over(values)
             }
@@ -111,7 +118,7 @@ impl Quantifier {
     }
 }
 
-impl Sight<'_> {
+impl EvalContext<'_> {
     pub(super) fn says(&self, quote: &Quote) -> bool {
         self.records
             .iter()
@@ -145,8 +152,8 @@ impl Sight<'_> {
 }
 
 impl Field {
-    fn value(self, id: NodeId, sight: &Sight<'_>) -> Value {
-        let Some(replica) = sight.cluster.replica(id) else { return Value::None };
+    fn value(self, id: NodeId, context: &EvalContext<'_>) -> Value {
+        let Some(replica) = context.cluster.replica(id) else { return Value::None };
         let (node, log, disk) = (replica.node(), replica.log(), replica.disk());
         let count = |count: LogIndex| Value::count(count.0);
         let of_node = |ask: &dyn Fn(&Node) -> Value| node.map_or(Value::None, ask);
@@ -170,13 +177,13 @@ impl Field {
             }
             Self::Votes => of_node(&|node| Value::count(node.votes().len() as u64)),
             Self::Keys => of_node(&|_| Value::count(replica.store().len() as u64)),
-            Self::Voter => sight.cluster.newest_configuration().all_voters().contains(id).into(),
-            Self::Learner => sight.cluster.newest_configuration().learners.contains(id).into(),
-            Self::Truncated => sight.truncated(id),
-            Self::Committed => sight.committed(id),
+            Self::Voter => context.cluster.newest_configuration().all_voters().contains(id).into(),
+            Self::Learner => context.cluster.newest_configuration().learners.contains(id).into(),
+            Self::Truncated => context.truncated(id),
+            Self::Committed => context.committed(id),
             Self::Paused => replica.is_paused().into(),
             Self::ClockRate => Value::Number(replica.clock_rate().factor()),
-            Self::ClockAhead => Value::Number(replica.clock_ahead(sight.cluster.now()) as f64 / 1_000.0),
+            Self::ClockAhead => Value::Number(replica.clock_ahead(context.cluster.now()) as f64 / 1_000.0),
             Self::Refuses => replica.damage().is_some().into(),
             Self::DisksLost => Value::count(replica.lost_logs().len() as u64),
         }
@@ -189,8 +196,8 @@ fn is_put(entry: &Entry) -> bool {
 }
 
 impl Many {
-    fn value(self, id: NodeId, key: &Value, sight: &Sight<'_>) -> Value {
-        let Some(replica) = sight.cluster.replica(id) else { return Value::None };
+    fn value(self, id: NodeId, key: &Value, context: &EvalContext<'_>) -> Value {
+        let Some(replica) = context.cluster.replica(id) else { return Value::None };
         let entry = || replica.log().entry(LogIndex(index_of(key)?));
         let progress = || replica.node()?.progress(key.replica()?);
         match self {
@@ -204,7 +211,7 @@ impl Many {
             Self::MatchIndex => progress().map(|progress| progress.matched.0 as f64).into(),
             Self::Decided => {
                 let decided = |record: &Record| record.rule().map(Value::Rule).as_ref() == Some(key);
-                sight.records_of(id).any(|record| !record.is_aside() && decided(record)).into()
+                context.records_of(id).any(|record| !record.is_aside() && decided(record)).into()
             }
         }
     }
@@ -224,8 +231,8 @@ fn index_of(key: &Value) -> Option<u64> {
 }
 
 impl Whole {
-    fn value(self, sight: &Sight<'_>) -> Value {
-        let cluster = sight.cluster;
+    fn value(self, context: &EvalContext<'_>) -> Value {
+        let cluster = context.cluster;
         let nodes = || cluster.replicas().iter().filter_map(Replica::node);
         let figures = &cluster.transport().counters;
         match self {
@@ -242,7 +249,7 @@ impl Whole {
             Self::Requests => Value::count(figures.requests),
             Self::Answered => Value::count(figures.ok),
             Self::Violation => {
-                sight.checker.violation().map_or(Value::None, |broken| Value::Invariant(broken.invariant))
+                context.checker.violation().map_or(Value::None, |broken| Value::Invariant(broken.invariant))
             }
         }
     }
@@ -254,15 +261,15 @@ fn cuts(cluster: &Cluster) -> u64 {
 }
 
 impl Pair {
-    fn value(self, (one, other): (NodeId, NodeId), sight: &Sight<'_>) -> Value {
+    fn value(self, (one, other): (NodeId, NodeId), context: &EvalContext<'_>) -> Value {
         match self {
             Self::Conflict => {
-                let logs = sight.cluster.replica(one).zip(sight.cluster.replica(other));
+                let logs = context.cluster.replica(one).zip(context.cluster.replica(other));
                 logs.and_then(|(one, other)| conflict(one.log(), other.log()))
                     .map(|index| index.0 as f64)
                     .into()
             }
-            Self::Cut => sight.cluster.transport().network.is_cut((one, other)).into(),
+            Self::Cut => context.cluster.transport().network.is_cut((one, other)).into(),
         }
     }
 }

@@ -6,7 +6,7 @@
 use crate::json::BadInput;
 use crate::raft::NodeId;
 
-use super::evaluate::{Named, Sight};
+use super::evaluate::{EvalContext, Named};
 use super::expression::{Expr, Lasting, MemoryOffset};
 use super::lexer::wrong;
 use super::parse::{MAX_NAMES, Parser, Read};
@@ -65,11 +65,11 @@ pub(super) fn looks_back(column: usize) -> BadInput {
 
 impl Expr {
     /// Updates the state with the current moment.
-    pub(super) fn remember(&self, sight: &Sight<'_>, memory: &mut [bool]) {
-        self.take_in(sight, memory, &mut [NodeId(0); MAX_NAMES], 0);
+    pub(super) fn remember(&self, context: &EvalContext<'_>, memory: &mut [bool]) {
+        self.take_in(context, memory, &mut [NodeId(0); MAX_NAMES], 0);
     }
 
-    fn take_in(&self, sight: &Sight<'_>, memory: &mut [bool], named: &mut Named, names: usize) {
+    fn take_in(&self, context: &EvalContext<'_>, memory: &mut [bool], named: &mut Named, names: usize) {
         match self {
             Self::Literal(_)
             | Self::Whole(_)
@@ -78,7 +78,7 @@ impl Expr {
             | Self::Says(_)
             | Self::Broken(_) => {}
             Self::Field(one, _) | Self::Not(one) => {
-                one.take_in(sight, memory, named, names);
+                one.take_in(context, memory, named, names);
             }
             Self::Many(one, _, other)
             | Self::Pair(_, one, other)
@@ -87,31 +87,31 @@ impl Expr {
             | Self::Compare(_, one, other)
             | Self::Plus(one, other)
             | Self::Minus(one, other) => {
-                one.take_in(sight, memory, named, names);
-                other.take_in(sight, memory, named, names);
+                one.take_in(context, memory, named, names);
+                other.take_in(context, memory, named, names);
             }
             Self::Each(_, _, one) => {
                 if one.any(&|part| matches!(part, Self::Lasting(..) | Self::Then(..))) {
-                    for id in 0..sight.cluster.replicas().len() {
+                    for id in 0..context.cluster.replicas().len() {
                         named[names] = NodeId(id as u8);
-                        one.take_in(sight, memory, named, names + 1);
+                        one.take_in(context, memory, named, names + 1);
                     }
                 }
             }
             Self::Lasting(lasting, one, offset) => {
-                one.take_in(sight, memory, named, names);
-                let now = one.value(sight, memory, named, names).is_true();
-                if let Some(bit) = offset.of(&named[..names], sight).and_then(|at| memory.get_mut(at)) {
+                one.take_in(context, memory, named, names);
+                let now = one.value(context, memory, named, names).is_true();
+                if let Some(bit) = offset.of(&named[..names], context).and_then(|at| memory.get_mut(at)) {
                     *bit |= now != (*lasting == Lasting::Always);
                 }
             }
             Self::Then(one, other, offset) => {
-                one.take_in(sight, memory, named, names);
-                other.take_in(sight, memory, named, names);
-                let first = one.value(sight, memory, named, names).is_true();
-                let second = other.value(sight, memory, named, names).is_true();
-                let Some(at) = offset.of(&named[..names], sight) else { return };
-                let done = at + offset.half(names, sight);
+                one.take_in(context, memory, named, names);
+                other.take_in(context, memory, named, names);
+                let first = one.value(context, memory, named, names).is_true();
+                let second = other.value(context, memory, named, names).is_true();
+                let Some(at) = offset.of(&named[..names], context) else { return };
+                let done = at + offset.half(names, context);
                 if let Some(held) = memory.get_mut(at) {
                     *held |= first;
                     let both = *held && second;
@@ -150,8 +150,8 @@ impl Lasting {
 
 impl MemoryOffset {
     /// The position of its state for these replicas.
-    pub(super) fn of(self, named: &[NodeId], sight: &Sight<'_>) -> Option<usize> {
-        let replicas = sight.cluster.replicas().len();
+    pub(super) fn of(self, named: &[NodeId], context: &EvalContext<'_>) -> Option<usize> {
+        let replicas = context.cluster.replicas().len();
         let mut at = 0;
         for id in named {
             at = at * replicas + id.index();
@@ -160,7 +160,7 @@ impl MemoryOffset {
     }
 
     /// The size of the first half of its state, with this many bound names.
-    pub(super) fn half(self, names: usize, sight: &Sight<'_>) -> usize {
-        sight.cluster.replicas().len().pow(names as u32)
+    pub(super) fn half(self, names: usize, context: &EvalContext<'_>) -> usize {
+        context.cluster.replicas().len().pow(names as u32)
     }
 }

@@ -11,7 +11,7 @@ use super::expression::{Comparator, Expr, Lasting, Quantifier};
 use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Kind, Value};
 use super::wording::Quote;
-use super::{Expression, Predicate, Sight, suggestions};
+use super::{EvalContext, Expression, Predicate, suggestions};
 
 /// The default cluster size.
 const CAST: ClusterSize = ClusterSize { replicas: 5, clients: 2 };
@@ -45,10 +45,10 @@ struct Search {
 impl Watcher for Search {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
-        let sight = Sight { cluster, checker: &self.checker, records };
+        let context = EvalContext { cluster, checker: &self.checker, records };
         for (sought, found) in self.sought.iter_mut().zip(&mut self.found) {
-            if sought.becomes(&sight) {
-                found.push((cluster.now().0 / 1000, sought.describe(&sight)));
+            if sought.becomes(&context) {
+                found.push((cluster.now().0 / 1000, sought.describe(&context)));
             }
         }
     }
@@ -85,8 +85,8 @@ fn descriptions(scenario: &str, sought: &str) -> Vec<String> {
 fn worth(scenario: &str, expression: &str) -> String {
     let size = Scenario::read(scenario).expect("the scenario is right").cluster_size();
     let run = run(scenario, &[]);
-    let sight = Sight { cluster: run.cluster(), checker: &run.watcher.checker, records: &[] };
-    Expression::parse(expression, size).expect(expression).value(&sight).to_string()
+    let context = EvalContext { cluster: run.cluster(), checker: &run.watcher.checker, records: &[] };
+    Expression::parse(expression, size).expect(expression).value(&context).to_string()
 }
 
 fn refused(text: &str) -> String {
@@ -670,8 +670,8 @@ proptest! {
     fn every_parsed_expression_has_a_value(root in of_kind(Kind::Truth, 0, 3)) {
         let scenario = Scenario::read(PUT).expect("the scenario is right");
         let (cluster, checker) = (Cluster::new(&scenario), Checker::default());
-        let sight = Sight { cluster: &cluster, checker: &checker, records: &[] };
-        prop_assert!(matches!(root.worth(&sight, &[]), Value::Truth(_)));
+        let context = EvalContext { cluster: &cluster, checker: &checker, records: &[] };
+        prop_assert!(matches!(root.worth(&context, &[]), Value::Truth(_)));
     }
 }
 
