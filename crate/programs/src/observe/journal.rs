@@ -9,8 +9,8 @@ use crate::sim::Address;
 
 use super::observation::{Claim, Observation, Tracked};
 use super::ready::Handed;
-use super::sight::{Need, Sight};
 use super::state::{Lines, State, common_prefix};
+use super::visibility::{Need, Visibility};
 
 pub struct Record {
     pub at: Micros,
@@ -128,14 +128,14 @@ impl Journal {
         id: NodeId,
         before: &State,
         observations: &[Observation],
-        sight: &Sight,
+        visibility: &Visibility,
     ) {
         self.now = at;
         for observation in observations {
             if let Observation::StateChanged { state, lines } = observation {
                 self.add(
                     id,
-                    Happening::Changes(Box::new(change(before, state, lines, sight.has(Need::LOG)))),
+                    Happening::Changes(Box::new(change(before, state, lines, visibility.has(Need::LOG)))),
                 );
             }
         }

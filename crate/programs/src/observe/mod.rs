@@ -7,7 +7,7 @@ pub mod journal;
 pub mod naming;
 pub mod observation;
 pub mod ready;
-pub mod sight;
 pub mod state;
 pub mod variables;
+pub mod visibility;
 pub mod voters;

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::{Claim, Observation};
-use crate::observe::sight::Need;
 use crate::observe::state::LogEnd;
+use crate::observe::visibility::Need;
 use crate::raft::{NodeId, NodeSet};
 
 use super::finding::{Explanation, Finding, Kind};
@@ -80,8 +80,9 @@ impl Elections {
                 Observation::Leads { term, ref claim, ref place } => {
                     let unelected = self.check_majority(step, term, claim, place);
                     // A replica that only sends like a leader is not a second leader, and does not say that it is.
-                    let only_sends =
-                        unelected.is_some() && matches!(claim, Claim::Rpc(_)) && step.sight.has(Need::Votes);
+                    let only_sends = unelected.is_some()
+                        && matches!(claim, Claim::Rpc(_))
+                        && step.visibility.has(Need::Votes);
                     findings.extend(unelected);
                     if !only_sends {
                         findings.extend(self.check_rival(step, term, claim, place));
@@ -203,7 +204,7 @@ impl Elections {
             }
             // A candidate that has voted for another has not voted twice unless it needs its own vote to win. Without the
             // variable, that other vote may have been a pre-vote.
-            Claim::Role if !step.voters.tally(others).is_majority() && step.sight.has(Need::VOTE) => {
+            Claim::Role if !step.voters.tally(others).is_majority() && step.visibility.has(Need::VOTE) => {
                 let given = self.votes.get(&(replica, term))?;
                 let kind = Kind::SecondVote { term, first: replica, second: given.candidate };
                 Some(self.with_cleared_own(replica, term, step.finding(kind, given.place.clone())))
@@ -232,7 +233,7 @@ impl Elections {
 
     /// The line that sent the entries which a follower is handling, if their sender does not lead their term.
     pub(super) fn false_leader(&self, step: &Transition<'_>) -> Option<Rc<SourceLocation>> {
-        let knows_leaders = step.sight.has(Need::Leaders) && !step.after.leads;
+        let knows_leaders = step.visibility.has(Need::Leaders) && !step.after.leads;
         step.observations.iter().filter(|_| knows_leaders).find_map(|observation| match observation {
             Observation::HandlesEntries { sender, term, place } if self.leaders.get(term) != Some(sender) => {
                 place.clone()

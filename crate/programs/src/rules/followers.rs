@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::{Acceptance, Claim, Observation, Receipt, ReplyField};
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::NodeId;
 
 use super::finding::{Finding, Kind};
@@ -85,7 +85,7 @@ impl Followers {
             self.must_step_down.insert((step.replica, term), found(Kind::NoStepDown { leader, term }));
         }
         let Receipt { value, ref reply, was_cut } = *accepted.receipt.as_ref()?;
-        let sent = logs.of_leader(term, leader).filter(|_| step.sight.has(Need::LOG))?;
+        let sent = logs.of_leader(term, leader).filter(|_| step.visibility.has(Need::LOG))?;
         let index = sent.iter().position(|entry| entry.value == Some(value))?;
         let reply = Reply { entry: index as i64 + 1, fields: reply.clone() };
         // An entry at another index breaks another rule.

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
 use crate::observe::observation::{Observation, SentReply, SentRequest, Tracked};
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 
 use crate::observe::variables::PeerIndex;
 use crate::raft::{NodeId, NodeSet};
@@ -130,7 +130,7 @@ impl Leads {
         }
 
         // A goroutine may send long after it has filled in the request.
-        if step.after.term != Some(term) || !step.sight.has(Need::LOG) {
+        if step.after.term != Some(term) || !step.visibility.has(Need::LOG) {
             return None;
         }
         let (said_index, said_term) = request.position?;
@@ -197,7 +197,10 @@ impl Leads {
         }
 
         // A follower may install a snapshot after its reply.
-        if entry <= step.after.snapshot || self.unreported.contains(follower) || !step.sight.has(Need::LOG) {
+        if entry <= step.after.snapshot
+            || self.unreported.contains(follower)
+            || !step.visibility.has(Need::LOG)
+        {
             return None;
         }
         if logs.held_by(entry - 1, *step.after.log.get(entry - 1)?).contains(follower) {

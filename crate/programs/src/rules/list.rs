@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::observe::sight::{Need, Sight};
+use crate::observe::visibility::{Need, Visibility};
 
 pub struct Listed {
     pub rule: MonitorRule,
@@ -59,18 +59,20 @@ rules! {
 
 impl Listed {
     /// Whether the protocol has what the rule is about.
-    pub fn applies(&self, sight: &Sight) -> bool {
-        self.needs.iter().all(|&need| sight.has(need) || sight.why_missing(need).is_some())
+    pub fn applies(&self, visibility: &Visibility) -> bool {
+        self.needs.iter().all(|&need| visibility.has(need) || visibility.why_missing(need).is_some())
     }
 
     /// Why the monitor cannot check the rule on this program, as a clause.
-    pub fn why_off<'a>(&self, sight: &'a Sight) -> Option<&'a str> {
-        self.needs.iter().find_map(|&need| sight.why_missing(need))
+    pub fn why_off<'a>(&self, visibility: &'a Visibility) -> Option<&'a str> {
+        self.needs.iter().find_map(|&need| visibility.why_missing(need))
     }
 }
 
 impl MonitorRule {
-    pub fn is_on(self, sight: &Sight) -> bool {
-        RULES.iter().any(|listed| listed.rule == self && listed.needs.iter().all(|&need| sight.has(need)))
+    pub fn is_on(self, visibility: &Visibility) -> bool {
+        RULES
+            .iter()
+            .any(|listed| listed.rule == self && listed.needs.iter().all(|&need| visibility.has(need)))
     }
 }

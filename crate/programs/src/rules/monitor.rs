@@ -3,8 +3,8 @@
 use crate::observe::history::History;
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
-use crate::observe::sight::{Need, Sight};
 use crate::observe::state::{Lines, State, common_prefix};
+use crate::observe::visibility::{Need, Visibility};
 use crate::observe::voters::Voters;
 use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
@@ -34,7 +34,7 @@ struct Replica {
 }
 
 pub struct Monitor {
-    pub sight: Sight,
+    pub visibility: Visibility,
     pub history: History,
     pub elections: Elections,
     pub logs: Logs,
@@ -56,7 +56,7 @@ pub struct Monitor {
 }
 
 impl Monitor {
-    pub fn new(replicas: usize, sight: Sight) -> Self {
+    pub fn new(replicas: usize, visibility: Visibility) -> Self {
         let (history, elections, logs, copies, followers) = Default::default();
         let voters = vec![Voters::first(replicas); replicas];
         let (services, replicas) =
@@ -64,7 +64,7 @@ impl Monitor {
         Self {
             journal: None,
             links: None,
-            sight,
+            visibility,
             history,
             elections,
             logs,
@@ -114,14 +114,14 @@ impl Monitor {
         }
         let Some(Address::Replica(id)) = finding.process else { return finding };
         let (Replica { state, beliefs, .. }, voters) = (&self.replicas[id.index()], self.voters[id.index()]);
-        if self.sight.has(Need::LOG) && state.commit > state.log.len() && fails_to_apply(&finding) {
+        if self.visibility.has(Need::LOG) && state.commit > state.log.len() && fails_to_apply(&finding) {
             let past_log =
                 Explanation::CommitPastLog { commit: state.own_commit_index().unwrap_or_default() };
             finding = finding.after(past_log, self.logs.commit_past_log(id));
         }
         // A former leader keeps its indexes, but most no longer act on them.
-        let is_idle = self.sight.has(Need::ROLE) && !state.leads && !beliefs.has_strayed_as_follower;
-        if !self.sight.has(Need::LOG) || is_idle {
+        let is_idle = self.visibility.has(Need::ROLE) && !state.leads && !beliefs.has_strayed_as_follower;
+        if !self.visibility.has(Need::LOG) || is_idle {
             return finding;
         }
         beliefs.explain(&Suspect { id, state, voters, logs: &self.logs, followers: &self.followers }, finding)
@@ -142,7 +142,7 @@ impl Monitor {
         let replicas = self.replicas.len();
         let Replica { state, incarnation, promises, beliefs } = &mut self.replicas[id.index()];
         if let Some(journal) = &mut self.journal {
-            journal.observe(at, id, state, &observations, &self.sight);
+            journal.observe(at, id, state, &observations, &self.visibility);
         }
         for observation in &observations {
             self.trail.take_observation(at, id, observation, state);
@@ -169,7 +169,7 @@ impl Monitor {
             has_changed: before.is_some(),
             lines: &lines,
             observations: &observations,
-            sight: &self.sight,
+            visibility: &self.visibility,
         };
         let (mut findings, acknowledged) = (Vec::new(), promises.acknowledged());
         beliefs.take(&step);
@@ -180,7 +180,7 @@ impl Monitor {
         findings.extend(check_term(&step));
         self.followers.check(&step, &self.logs, &mut findings);
         self.elections.check(&step, &mut findings);
-        if step.has_changed && self.sight.has(Need::LOG) {
+        if step.has_changed && self.visibility.has(Need::LOG) {
             // Correct code damages its log if it obeys a replica that does not lead.
             let blame = |found: Finding| {
                 found.after(Explanation::SentWithoutWinning, self.elections.false_leader(&step))
@@ -189,7 +189,7 @@ impl Monitor {
         }
         findings.extend(self.logs.check_applied(&step));
         self.leads.check(&step, &self.logs);
-        findings.retain(|found| found.kind.rule().is_none_or(|rule| rule.is_on(&self.sight)));
+        findings.retain(|found| found.kind.rule().is_none_or(|rule| rule.is_on(&self.visibility)));
         // An ok in the very step of its put shows without any variable, so this rule is never wholly off.
         findings.extend(self.copies.check(&step));
         findings.sort_by_key(|found| found.kind.is_consequence());

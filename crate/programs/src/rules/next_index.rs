@@ -9,8 +9,8 @@ use std::rc::Rc;
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
 use crate::observe::observation::{Observation, SentRequest, Tracked};
-use crate::observe::sight::Need;
 use crate::observe::variables::PeerIndex;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 
 use super::departure::Departure;
@@ -145,7 +145,7 @@ impl NextIndexes {
         if lowers_next {
             link.raised = None;
         }
-        if !raises_next || !link.has_reply || !step.sight.has(Need::LOG) {
+        if !raises_next || !link.has_reply || !step.visibility.has(Need::LOG) {
             return None;
         }
         if tracked.entry.saturating_sub(1) > link.sent as i64 {

@@ -8,9 +8,9 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::{Observation, Tracked};
-use crate::observe::sight::Need;
 use crate::observe::state::State;
 use crate::observe::variables::PeerIndex;
+use crate::observe::visibility::Need;
 use crate::observe::voters::Voters;
 use crate::raft::{NodeId, NodeSet};
 
@@ -70,7 +70,7 @@ impl Beliefs {
         if step.begins_to_lead() {
             self.elected_at.clone_from(&step.lines.role);
         }
-        for observation in step.observations.iter().filter(|_| step.sight.has(Need::LOG)) {
+        for observation in step.observations.iter().filter(|_| step.visibility.has(Need::LOG)) {
             let Observation::Tracks(tracked) = observation else { continue };
             let entries = step.after.log.len().saturating_add(tracked.unseen_entries);
             match tracked.index {

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::Observation;
-use crate::observe::sight::Need;
 use crate::observe::state::{Entry, State, common_prefix};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 
 use super::elections::Elections;
 use super::finding::{Explanation, Finding, Kind};
@@ -140,7 +140,7 @@ impl Promises {
             return Some(self.with_reset(Meaning::VotedFor, found));
         }
         let remaining = common_prefix(&self.entries, &state.log);
-        let place = self.entry_lines.get(remaining).filter(|_| step.sight.has(Need::LOG))?;
+        let place = self.entry_lines.get(remaining).filter(|_| step.visibility.has(Need::LOG))?;
         let found = step.finding(Kind::LogForgotten { entry: remaining + 1 }, place.clone());
         // A line that only adds to the log cannot have emptied it.
         Some(if state.log.len() <= state.snapshot { self.with_reset(Meaning::Log, found) } else { found })

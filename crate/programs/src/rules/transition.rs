@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::Observation;
-use crate::observe::sight::Sight;
 use crate::observe::state::{Lines, State};
+use crate::observe::visibility::Visibility;
 use crate::observe::voters::{Tally, Voters};
 use crate::raft::{Micros, NodeId};
 
@@ -28,7 +28,7 @@ pub struct Transition<'a> {
     pub lines: &'a Lines,
     /// All but the change of state.
     pub observations: &'a [Observation],
-    pub sight: &'a Sight,
+    pub visibility: &'a Visibility,
 }
 
 impl Transition<'_> {

@@ -24,8 +24,8 @@ impl Reader for ByAdapter<'_> {
 /// `late` are the findings that the observer does not have, because they were only made at the end of the run.
 pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adapter, observer: &Observer) {
     let Some(journal) = &observer.monitor.journal else { return };
-    let (names, sight) = (&observer.names, &observer.monitor.sight);
-    let past = Past { records: &journal.records, names, sight, reader: &ByAdapter(adapter) };
+    let (names, visibility) = (&observer.names, &observer.monitor.visibility);
+    let past = Past { records: &journal.records, names, visibility, reader: &ByAdapter(adapter) };
     let numbered = |report: &FindingReport| {
         let stored =
             observer.findings().enumerate().map(|(nth, finding)| Numbered { finding, number: Some(nth) });

@@ -11,7 +11,7 @@ use crate::observe::activity::Activity;
 use crate::observe::journal::Happening;
 use crate::observe::naming::deciding_line;
 use crate::observe::observation::Observation;
-use crate::observe::sight::Sight;
+use crate::observe::visibility::Visibility;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::title::Title;
 use crate::rules::bugs::{self, Bug};
@@ -36,9 +36,9 @@ pub struct Observer {
 }
 
 impl Observer {
-    pub fn new(names: Names, sight: Sight, records: bool) -> Self {
+    pub fn new(names: Names, visibility: Visibility, records: bool) -> Self {
         let (tracer, monitor) =
-            (Tracer::new(names.clone(), records), Monitor::new(names.replicas.len(), sight));
+            (Tracer::new(names.clone(), records), Monitor::new(names.replicas.len(), visibility));
         Self {
             names,
             tracer,
@@ -104,7 +104,8 @@ impl Observer {
 
     /// A replica has sent a message, which may start one needless election too many.
     pub fn watch_heartbeats(&mut self, at: Micros, from: NodeId, message: &Message) {
-        if self.monitor.heartbeats.take(at, from, message) && MonitorRule::Progress.is_on(&self.monitor.sight)
+        if self.monitor.heartbeats.take(at, from, message)
+            && MonitorRule::Progress.is_on(&self.monitor.visibility)
         {
             self.found(Finding::new(at, from, Kind::NeedlessElections, deciding_line(message)));
         }
@@ -205,10 +206,10 @@ impl Observer {
             version: None,
             error: None,
         });
-        let Monitor { history, sight, .. } = &self.monitor;
+        let Monitor { history, visibility, .. } = &self.monitor;
         let get = &history.operations()[id];
         let unexpected = routed.complaint.as_ref().and_then(|_| explain_value(history, get));
-        let stale = || MonitorRule::ReadFresh.is_on(sight).then(|| check_read(history, get)).flatten();
+        let stale = || MonitorRule::ReadFresh.is_on(visibility).then(|| check_read(history, get)).flatten();
         if let Some(kind) = unexpected {
             self.found(Finding::new(at, from, kind, message.place.clone()));
         } else if let Some(kind) = stale() {

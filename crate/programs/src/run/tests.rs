@@ -2,7 +2,7 @@
 
 use crate::engine::message::{Message, Names};
 use crate::engine::process::{Failure, Output, ProcessCall, Step};
-use crate::observe::sight::Sight;
+use crate::observe::visibility::Visibility;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{self, Address, ClientId, SettingsChange};
 
@@ -45,7 +45,7 @@ fn exchange(loss: f64) -> (Vec<u8>, Run) {
     let names = Names { replicas: vec!["S1".into(), "S2".into()], clients: vec!["C1".into()] };
     let mut run = Run::new(
         ByName,
-        Observer::new(names, Sight::default(), false),
+        Observer::new(names, Visibility::default(), false),
         &RunSetup::default(),
         Micros(20_000),
         1,

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::json::BadInput;
-use crate::observe::sight::Sight;
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Visibility;
 use crate::report::actions::{ActionLine, Wording};
 use crate::report::findings::BugReport;
 use crate::run::{Run, RunSetup};
@@ -105,7 +105,7 @@ pub trait Protocol {
 pub struct Scope {
     pub faults: Vec<FaultKind>,
     /// None if the monitor's rules are off, as in the steps of "Write Raft".
-    pub sight: Option<Sight>,
+    pub visibility: Option<Visibility>,
     /// The program's variable for each part of Raft's state that was found.
     pub variables: BTreeMap<Meaning, String>,
     /// The last part of the assignment that the search tries, if the assignment has parts.

@@ -4,7 +4,7 @@ use serde::de::DeserializeOwned;
 
 use crate::check::Invariant;
 use crate::manual_tables::{hold, table, with_table};
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::Rule;
 use crate::rules::list::{MonitorRule, RULES};
 

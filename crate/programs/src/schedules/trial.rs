@@ -9,7 +9,7 @@ use crate::engine::process::{Cause, ProcessCall};
 use crate::engine::work::{Excess, Work};
 use crate::json::BadInput;
 use crate::observe::journal::Journal;
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::Micros;
 use crate::report::findings::{BugReport, FindingReport};
 use crate::rules::bugs::Bug;
@@ -281,7 +281,7 @@ impl Trial {
             reads_back: run.reads_back,
             is_leaderless: !run.observer.activity.may_have_had_leader
                 && own.signs_of_life.as_ref().is_none_or(|signs| !signs.has_served),
-            has_lost_logs: run.observer.monitor.sight.has_lost(Need::LOG),
+            has_lost_logs: run.observer.monitor.visibility.has_lost(Need::LOG),
             has_reached: self.targeted.as_ref().is_some_and(|targeted| targeted.has_reached),
             actions: if own.bugs.is_empty() { Vec::new() } else { write_script(&self.done) },
             baseline: run.adapter.baseline(&run.observer),

@@ -171,7 +171,7 @@ impl ProgramSearch {
 
     /// A step of "Write Raft" gives the student a program that runs, so there every failure is a mistake.
     fn obstacle_in(&self, outcome: &TrialOutcome) -> Option<Obstacle> {
-        self.scope.sight.as_ref().and_then(|_| Obstacle::in_run(outcome))
+        self.scope.visibility.as_ref().and_then(|_| Obstacle::in_run(outcome))
     }
 
     fn give_up(&mut self, obstacle: Obstacle) {

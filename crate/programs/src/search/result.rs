@@ -125,14 +125,14 @@ impl SearchState {
     }
 
     pub fn note_rules(&mut self, scope: &Scope) {
-        let (Some(sight), variables) = (&scope.sight, &scope.variables) else { return };
+        let (Some(visibility), variables) = (&scope.visibility, &scope.variables) else { return };
         let broken = Vec::from_iter(self.findings.iter().filter_map(|found| found.bug.finding.rule));
         self.notes.extend(scope.note.clone());
         let (mut watched, mut off) = (Vec::new(), BTreeMap::<&str, Vec<&str>>::new());
-        for listed in RULES.iter().filter(|listed| listed.applies(sight)) {
+        for listed in RULES.iter().filter(|listed| listed.applies(visibility)) {
             let (rule, title) = (listed.rule, listed.title);
             // An ok in the step of its put shows without any variable.
-            match listed.why_off(sight).filter(|_| !broken.contains(&rule)) {
+            match listed.why_off(visibility).filter(|_| !broken.contains(&rule)) {
                 Some(why) => {
                     off.entry(why).or_default().push(title);
                     self.rules_off.push(RuleOff { rule, why: why.into() });
@@ -145,7 +145,7 @@ impl SearchState {
                 }
             }
         }
-        let unread = sight.unread.iter().filter(|why| !off.contains_key(why.as_str()));
+        let unread = visibility.unread.iter().filter(|why| !off.contains_key(why.as_str()));
         self.notes.extend(unread.map(|why| format!("A variable that you named is not read, because {why}.")));
         if self.findings.is_empty() {
             self.detail(format!("Rules checked: {}.", watched.join("; ")));

@@ -12,7 +12,7 @@ use crate::grader::{Participants, WireAddress};
 use crate::json::{BadInput, Json, written};
 use crate::observe::naming::deciding_line;
 use crate::observe::observation::{Claim, Observation};
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::conformance::{Breach, Conformance};
 use crate::rules::finding::{Finding, Kind};
@@ -265,7 +265,7 @@ impl Adapter for Cs3700Adapter {
                 sent: step.sent,
                 output: step.output,
                 term: state.term,
-                leads: monitor.sight.has(Need::ROLE).then_some(state.leads),
+                leads: monitor.visibility.has(Need::ROLE).then_some(state.leads),
             };
             watch.take(&step, &monitor.history);
         }
@@ -387,7 +387,8 @@ impl Adapter for Cs3700Adapter {
 
     /// By the role's variable if it is known, and otherwise by the leader that the replica's messages name.
     fn leads(&self, replica: NodeId, last: Option<&Message>, observer: &Observer) -> Option<bool> {
-        let by_role = observer.monitor.sight.has(Need::ROLE).then(|| observer.monitor.state(replica).leads);
+        let by_role =
+            observer.monitor.visibility.has(Need::ROLE).then(|| observer.monitor.state(replica).leads);
         by_role.or(last.map(|message| message.leader == Some(replica)))
     }
 

@@ -1,7 +1,7 @@
 //! Tells the shared diagnosis of a stall what only the CS 3700 protocol knows, and reports dropped requests.
 
 use crate::observe::naming::deciding_line;
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 use crate::report::words::list;
 use crate::rules::finding::{Finding, Kind};
@@ -39,7 +39,7 @@ pub fn diagnose(run: &Run) -> Option<Diagnosis> {
         // A program's store is not seen, and these puts have no answer.
         first_applied: None,
         // A program may encode its entries so that we cannot find a value in a message.
-        sees_acceptances: observer.monitor.sight.has(Need::LOG),
+        sees_acceptances: observer.monitor.visibility.has(Need::LOG),
     };
     observer.diagnose_stall(&StallFacts {
         now: run.now,
@@ -55,7 +55,7 @@ pub fn diagnose(run: &Run) -> Option<Diagnosis> {
 /// The leader of the highest term: by the role's variable, or else by who sends AppendEntries from this time on.
 fn leader(observer: &Observer, from: Micros) -> Option<(i64, NodeId)> {
     let monitor = &observer.monitor;
-    if monitor.sight.has(Need::ROLE) && monitor.sight.has(Need::TERM) {
+    if monitor.visibility.has(Need::ROLE) && monitor.visibility.has(Need::TERM) {
         let up = observer.names.all().without(observer.down);
         let leaders = up.iter().filter(|&id| monitor.state(id).leads);
         return leaders.map(|id| (monitor.state(id).term.unwrap_or_default(), id)).max();

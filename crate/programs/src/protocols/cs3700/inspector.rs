@@ -11,9 +11,9 @@ use crate::engine::process::Output;
 use crate::engine::rpc::RpcKind;
 use crate::observe::naming::deciding_line;
 use crate::observe::observation::{Claim, Holders, Observation};
-use crate::observe::sight::Need;
 use crate::observe::state::{Lines, State, common_prefix};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 use crate::raft::NodeId;
 use crate::rules::monitor::Monitor;
 use crate::run::adapter::Stepped;
@@ -93,9 +93,9 @@ impl Inspector {
         let responds = receivers.any(|to| matches!(to, Address::Replica(_)));
         seen.extend(after.term.filter(|_| responds).map(Observation::TermPromised));
         if let Some(lines) = lines {
-            self.narrow_sight(id, &mut observer.monitor);
+            self.narrow_visibility(id, &mut observer.monitor);
             let state =
-                State { leads: after.leads && observer.monitor.sight.has(Need::ROLE), ..after.clone() };
+                State { leads: after.leads && observer.monitor.visibility.has(Need::ROLE), ..after.clone() };
             let before = observer.monitor.state(id);
             // Entries that a follower stores in an earlier step than it responds may still wait for the disk.
             if responds && !after.leads && common_prefix(&before.log, &state.log) < state.log.len() {
@@ -123,7 +123,7 @@ impl Inspector {
     }
 
     /// Switches off what this step shows that we cannot follow, for the rest of the run.
-    fn narrow_sight(&self, id: NodeId, monitor: &mut Monitor) {
+    fn narrow_visibility(&self, id: NodeId, monitor: &mut Monitor) {
         let (before, after) = (monitor.state(id), &self.readers[id.index()].state);
         // A role that is read from the leader's address has outlasted a term. That address may only be stale.
         let is_stale =
@@ -131,10 +131,12 @@ impl Inspector {
         let lacks_terms =
             self.layout.entry_term.is_some() && after.log.iter().any(|entry| entry.term.is_none());
         if lacks_terms || self.is_compaction(before, after, monitor) {
-            monitor.sight.lose(Need::LOG);
+            monitor.visibility.lose(Need::LOG);
         }
         if is_stale {
-            [Need::ROLE, Need::Leaders, Need::Votes].into_iter().for_each(|need| monitor.sight.lose(need));
+            [Need::ROLE, Need::Leaders, Need::Votes]
+                .into_iter()
+                .for_each(|need| monitor.visibility.lose(need));
         }
     }
 
@@ -216,7 +218,7 @@ impl Inspector {
     fn sent_as_leader(&self, id: NodeId, step: &Stepped<'_>, monitor: &Monitor) -> Option<Observation> {
         let appends = self.layout.appends.as_ref().filter(|_| !self.readers[id.index()].state.leads)?;
         let message = step.sent.iter().find(|message| appends.is_own_request(message, id))?;
-        if !monitor.sight.has(Need::Leaders) || !monitor.sight.has(Need::Votes) {
+        if !monitor.visibility.has(Need::Leaders) || !monitor.visibility.has(Need::Votes) {
             return None;
         }
         // Nobody leads term 0, so such a message cannot disturb a follower.
@@ -258,7 +260,7 @@ impl Inspector {
         let put = &operations[monitor.history.operation_of(ok.request.as_ref()?)?];
         let value = put.request.value.as_ref()?;
         let sees_copies =
-            monitor.sight.has(Need::LOG) && !self.readers.iter().any(|reader| reader.has_cut_entry);
+            monitor.visibility.has(Need::LOG) && !self.readers.iter().any(|reader| reader.has_cut_entry);
         // Other characters may be escaped in the text of an entry.
         let holders = if sees_copies && !value.is_empty() && value.chars().all(is_of_word) {
             Holders::Of(values.number(value)?)

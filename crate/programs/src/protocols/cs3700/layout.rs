@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::observe::sight::{Need, Sight};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::{Need, Visibility};
 use crate::run::adapter::Baseline;
 
 use super::appends::Appends;
@@ -47,28 +47,28 @@ impl Layout {
         self.variables.contains_key(&meaning)
     }
 
-    pub fn sight(&self) -> Sight {
+    pub fn visibility(&self) -> Visibility {
         let why =
             |meaning| (!self.has(meaning)).then(|| self.missing.get(&meaning).cloned().unwrap_or_default());
-        let mut sight = Sight::default();
-        sight.unread.clone_from(&self.unread);
-        sight.add(Need::Recovery, None);
-        Meaning::ALL.into_iter().for_each(|meaning| sight.add(Need::Variable(meaning), why(meaning)));
-        sight.add(Need::Leaders, why(Meaning::Term).or_else(|| why(Meaning::Role)));
-        sight.add(
+        let mut visibility = Visibility::default();
+        visibility.unread.clone_from(&self.unread);
+        visibility.add(Need::Recovery, None);
+        Meaning::ALL.into_iter().for_each(|meaning| visibility.add(Need::Variable(meaning), why(meaning)));
+        visibility.add(Need::Leaders, why(Meaning::Term).or_else(|| why(Meaning::Role)));
+        visibility.add(
             Need::Votes,
             self.votes.is_none().then(|| "the election messages were not recognized".into()),
         );
-        sight.add(
+        visibility.add(
             Need::TermsOfEntries,
             self.entry_term.is_none().then(|| "no term was found in the log's entries".into()),
         );
-        sight.add(
+        visibility.add(
             Need::Acceptances,
             self.appends.is_none().then(|| "no response was recognized as accepting an AppendEntries".into()),
         );
-        sight.add(Need::Answers, None);
-        sight
+        visibility.add(Need::Answers, None);
+        visibility
     }
 
     /// Whether this text of the role's variable says that the replica `own` leads.

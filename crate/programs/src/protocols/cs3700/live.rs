@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use crate::engine::message::Message;
 use crate::engine::playback::ProgramEvent;
-use crate::observe::sight::Sight;
+use crate::observe::visibility::Visibility;
 use crate::raft::{Micros, NodeId};
 use crate::run::adapter::Adapter;
 use crate::run::observer::Observer;
@@ -35,7 +35,7 @@ pub struct ExamNote {
 
 impl Cs3700Adapter {
     pub fn observe(&mut self, notes: Vec<ExamNote>, records: bool) -> Observer {
-        let mut observer = Observer::new(self.names.clone(), Sight::default(), records);
+        let mut observer = Observer::new(self.names.clone(), Visibility::default(), records);
         let mut steps = self.transcript.is_some().then(LiveSteps::default);
 
         for ExamNote { ms, replica, datagram, line } in notes {

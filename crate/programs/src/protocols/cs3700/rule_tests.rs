@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use crate::engine::message::{Message, Request};
 use crate::engine::process::{Key, Output, SourceLocation, VariableChange};
-use crate::observe::sight::{Need, Sight};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::{Need, Visibility};
 use crate::raft::{Micros, NodeId};
 use crate::rules::finding::Finding;
 use crate::run::adapter::{Adapter, Stepped};
@@ -47,7 +47,7 @@ impl Cluster {
             votes: Some(votes),
             ..Layout::default()
         };
-        let observer = Observer::new(adapter.names.clone(), layout.sight(), false);
+        let observer = Observer::new(adapter.names.clone(), layout.visibility(), false);
         adapter.inspector = Some(Inspector::new(layout, &adapter.names));
         for value in ["a", "b", "c"] {
             adapter.values.add(value);
@@ -349,7 +349,7 @@ fn an_overwritten_tail_that_looks_like_the_head_is_no_compaction() {
         cluster.elect(2, 2, &[3, 4]);
         cluster.set(2, "log=1,1a,2");
         cluster.set(1, &format!("term=2 log={log}"));
-        assert_eq!(cluster.observer.monitor.sight.has_lost(Need::LOG), is_compacted, "{log}");
+        assert_eq!(cluster.observer.monitor.visibility.has_lost(Need::LOG), is_compacted, "{log}");
         assert_eq!(cluster.found(), NONE, "{log}");
     }
 }
@@ -452,7 +452,10 @@ fn a_follower_that_still_names_itself_as_leader_is_no_second_leader() {
     };
     let without_variables = || {
         let cluster = Cluster::new();
-        Cluster { observer: Observer::new(cluster.adapter.names.clone(), Sight::default(), false), ..cluster }
+        Cluster {
+            observer: Observer::new(cluster.adapter.names.clone(), Visibility::default(), false),
+            ..cluster
+        }
     };
     assert!(is_accused(&mut without_variables(), "append"));
     assert!(!is_accused(&mut without_variables(), "append_mismatch"));

@@ -101,7 +101,7 @@ impl Course {
         let (mut adapter, layout) =
             (Cs3700Adapter::new(&setup.test, setup.seed)?, self.layout(setup.baseline.as_ref()));
         let observer =
-            Observer::new(adapter.names.clone(), layout.as_ref().map_or_default(Layout::sight), records);
+            Observer::new(adapter.names.clone(), layout.as_ref().map_or_default(Layout::visibility), records);
         let (names, checks) = (adapter.names.clone(), self.checks.as_deref().unwrap_or_default());
         adapter.conformance =
             (self.among_ours && self.is_step()).then(|| Conformance::new(FIRST, names.all(), checks));
@@ -184,7 +184,7 @@ impl Protocol for Course {
         let layout = self.layout(baseline.and_then(|outcome| outcome.baseline.as_ref()));
         Scope {
             faults,
-            sight: layout.as_ref().map(Layout::sight),
+            visibility: layout.as_ref().map(Layout::visibility),
             variables: layout.unwrap_or_default().variables,
             note_on_stall: Some(
                 "The stall also lasted through 3 s of requests at the course's rate, which the report omits.",

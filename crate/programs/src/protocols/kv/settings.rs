@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::json::{BadInput, Json};
-use crate::observe::sight::{Need, Sight};
+use crate::observe::visibility::{Need, Visibility};
 use crate::protocols::lab::Part;
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
@@ -66,15 +66,15 @@ impl Kv {
     }
 }
 
-fn sight_of(profile: &ServiceProfile, has_failed: bool) -> Sight {
-    let mut sight = profile.raft.sight(Part::D, has_failed);
+fn visibility_of(profile: &ServiceProfile, has_failed: bool) -> Visibility {
+    let mut visibility = profile.raft.visibility(Part::D, has_failed);
     let more = [
         (Need::Service, true),
         (Need::Versions, profile.has_versions),
         (Need::Snapshots, profile.takes_snapshots),
     ];
-    more.into_iter().filter(|&(_, is_seen)| is_seen).for_each(|(need, _)| sight.add(need, None));
-    sight
+    more.into_iter().filter(|&(_, is_seen)| is_seen).for_each(|(need, _)| visibility.add(need, None));
+    visibility
 }
 
 impl Protocol for Kv {
@@ -100,7 +100,7 @@ impl Protocol for Kv {
         };
         let (names, profile) =
             (self.wording(count)?.names, setup.baseline.as_ref().and_then(Baseline::read::<ServiceProfile>));
-        let sight = sight_of(profile.as_ref().unwrap_or(&ServiceProfile::default()), false);
+        let visibility = visibility_of(profile.as_ref().unwrap_or(&ServiceProfile::default()), false);
         let raft = profile.map(|profile| profile.raft);
         let mut recovery = Recovery::new(RECOVERY, self.faults_end.map(Micros));
         let mut adapter = KvAdapter::new(count, self.max_raft_state, raft, records);
@@ -109,7 +109,7 @@ impl Protocol for Kv {
             recovery.next_round = Micros::ZERO;
         }
         let (observer, hop) =
-            (Observer::new(names, sight, records), if self.speed { MEASURED_HOP } else { SCHEDULE_HOP });
+            (Observer::new(names, visibility, records), if self.speed { MEASURED_HOP } else { SCHEDULE_HOP });
         let mut run = Run::new(adapter, observer, &RunSetup { hop: None, ..setup.clone() }, hop, 1);
         run.processes.clients_share_one = true;
         run.recovery = Some(recovery);
@@ -151,7 +151,7 @@ impl Protocol for Kv {
         };
         Scope {
             faults: self.abilities.faults(),
-            sight: Some(sight_of(&profile, ends_early)),
+            visibility: Some(visibility_of(&profile, ends_early)),
             note: profile.raft.note(why.filter(|_| !ends_early)),
             variables: profile.raft.variables,
             part: None,

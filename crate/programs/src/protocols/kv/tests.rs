@@ -4,7 +4,7 @@ use crate::engine::client_action::{ClientAction, Verb};
 use crate::engine::message::Datagram;
 use crate::engine::network::Flight;
 use crate::engine::random::Random;
-use crate::observe::sight::Sight;
+use crate::observe::visibility::Visibility;
 use crate::protocols::lab::{Profile, Slot};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::title::Title;
@@ -41,7 +41,7 @@ impl Service {
         let adapter = KvAdapter::new(3, None, Some(Profile::default()), false);
         let mut service = Self {
             adapter,
-            observer: Observer::new(names(3), Sight::default(), false),
+            observer: Observer::new(names(3), Visibility::default(), false),
             calls: 0,
             now: Micros(1),
         };

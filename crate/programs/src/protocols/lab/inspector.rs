@@ -7,9 +7,9 @@ use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
 use crate::observe::naming::{names_last_index, names_previous_index};
 use crate::observe::observation::{Acceptance, Claim, Observation, Receipt, Tracked};
-use crate::observe::sight::Need;
 use crate::observe::state::{CommitVariable, Entry, LineAt, Lines, State};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 use crate::raft::NodeId;
 use crate::rules::monitor::Monitor;
 
@@ -148,12 +148,12 @@ impl Inspector {
             baseline.take(id.0, report, &self.processes[id.index()].variables);
         }
         if self.placement.is_lost {
-            if monitor.sight.has(Need::LOG)
+            if monitor.visibility.has(Need::LOG)
                 && let Some(Observation::StateChanged { lines, .. }) = seen.first()
             {
                 monitor.trail.log_lost_at.clone_from(&lines.removal);
             }
-            monitor.sight.lose(Need::LOG);
+            monitor.visibility.lose(Need::LOG);
         }
         seen
     }
@@ -451,7 +451,7 @@ impl Inspector {
             process.is_empty_after_snapshot && self.placement.begins_with_dummy(slots, snapshot);
         process.is_empty_after_snapshot = now > 0 && slots.is_empty();
         let mut log = monitor
-            .sight
+            .visibility
             .has(Need::LOG)
             .then(|| self.placement.place(slots, profile.dummies, &before.log, saved))
             .flatten();

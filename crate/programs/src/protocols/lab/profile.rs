@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
-use crate::observe::sight::{Need, Sight};
 use crate::observe::state::Entry;
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::{Need, Visibility};
 
 use super::report::{Report, kind_of, number_of};
 
@@ -83,7 +83,7 @@ impl Profile {
     }
 
     /// `has_failed` says that the baseline run has ended early, and so could not show the variables.
-    pub fn sight(&self, part: Part, has_failed: bool) -> Sight {
+    pub fn visibility(&self, part: Part, has_failed: bool) -> Visibility {
         let unless = |is_seen: bool, why: String| {
             (!is_seen).then(|| if has_failed { "it fails even in a run without faults".into() } else { why })
         };
@@ -97,28 +97,29 @@ impl Profile {
             };
             unless(self.has(meaning), why)
         };
-        let mut sight = Sight::default();
-        sight.unread.extend(self.unknown.iter().map(|(meaning, field)| no_field(*meaning, field)));
-        sight.add(Need::Recovery, None);
+        let mut visibility = Visibility::default();
+        visibility.unread.extend(self.unknown.iter().map(|(meaning, field)| no_field(*meaning, field)));
+        visibility.add(Need::Recovery, None);
         for meaning in [Meaning::Term, Meaning::VotedFor, Meaning::CommitIndex] {
-            sight.add(Need::Variable(meaning), why(meaning));
+            visibility.add(Need::Variable(meaning), why(meaning));
         }
         // Without the role, a replica leads from its first claim until its term changes.
-        sight.add(Need::ROLE, why(Meaning::Role).and(why(Meaning::Term)));
+        visibility.add(Need::ROLE, why(Meaning::Role).and(why(Meaning::Term)));
         if part > Part::A {
-            sight.add(Need::LOG, why(Meaning::Log));
+            visibility.add(Need::LOG, why(Meaning::Log));
         }
-        sight.add(Need::Votes, unless(self.sees_votes, "no reply was recognized as a granted vote".into()));
+        visibility
+            .add(Need::Votes, unless(self.sees_votes, "no reply was recognized as a granted vote".into()));
         let why = match self.sees_acceptances {
             None => "no reply was recognized as accepting an AppendEntries",
             Some(_) => "this Raft was built by an earlier version of the playground",
         };
-        sight.add(Need::Acceptances, unless(self.sees_acceptances == Some(true), why.into()));
+        visibility.add(Need::Acceptances, unless(self.sees_acceptances == Some(true), why.into()));
         // `GetState` names the leaders, and a field only counts as the log if its entries have terms.
         [Need::Leaders, Need::TermsOfEntries, Need::Applies]
             .into_iter()
-            .for_each(|need| sight.add(need, None));
-        sight
+            .for_each(|need| visibility.add(need, None));
+        visibility
     }
 }
 

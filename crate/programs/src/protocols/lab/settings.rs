@@ -123,7 +123,7 @@ impl Protocol for Lab {
         };
         let (names, profile) =
             (self.wording(replicas)?.names, setup.baseline.as_ref().and_then(Baseline::read::<Profile>));
-        let sight = profile.clone().unwrap_or_default().sight(self.part(), false);
+        let visibility = profile.clone().unwrap_or_default().visibility(self.part(), false);
         let mut recovery = Recovery::new(RECOVERY, self.faults_end.map(Micros));
         let mut adapter = LabAdapter::new(replicas, self.part(), self.snapshot_every, profile, records);
         adapter.unreliable = self.network.map(|kind| Unreliable::new(kind, setup.seed));
@@ -142,7 +142,7 @@ impl Protocol for Lab {
         // The lab's network has one speed, whatever the page plays the CS 3700 network at.
         let mut run = Run::new(
             adapter,
-            Observer::new(names, sight, records),
+            Observer::new(names, visibility, records),
             &RunSetup { hop: None, ..setup.clone() },
             self.limit.map_or(SCHEDULE_HOP, |_| MEASURED_HOP),
             0,
@@ -179,7 +179,7 @@ impl Protocol for Lab {
         let part = *self.part.insert(found.unwrap_or(self.part()));
         Scope {
             faults: schedules::faults_of(part),
-            sight: Some(profile.sight(part, baseline_fails)),
+            visibility: Some(profile.visibility(part, baseline_fails)),
             note: profile.note(why),
             lost_log: profile.lost_log(),
             variables: profile.variables,

@@ -3,9 +3,9 @@
 use crate::engine::message::Names;
 use crate::engine::playback::{ProgramEvent, ShownEntry, ShownState};
 use crate::engine::process::{Key, VariableChange};
-use crate::observe::sight::Need;
 use crate::observe::state::{Entry, State, common_prefix};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 use crate::run::observer::Observer;
 
@@ -72,8 +72,8 @@ impl Shown {
             Report::Polled { .. } => None,
             _ => return events,
         };
-        let (state, sight) = (observer.monitor.state(id), &observer.monitor.sight);
-        let log = if sight.has(Need::LOG) { &state.log[..] } else { &[] };
+        let (state, visibility) = (observer.monitor.state(id), &observer.monitor.visibility);
+        let log = if visibility.has(Need::LOG) { &state.log[..] } else { &[] };
         let same = self.log.as_ref().map(|shown| common_prefix(shown, log));
         let snapshot = state.snapshot.min(log.len());
         if self.log.as_deref() != Some(log) || self.snapshot != snapshot {

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use crate::engine::process::{Failure, Output, Step};
 use crate::engine::traffic::STORM;
-use crate::observe::sight::Need;
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 use crate::report::findings::FindingReport;
 use crate::report::title::Title;
@@ -419,7 +419,7 @@ fn a_missing_field_switches_off_only_the_rules_that_need_it() {
     let is_on = |missing: Meaning, rule: MonitorRule| {
         let known = Meaning::ALL.into_iter().filter(|&meaning| meaning != missing);
         let variables = known.map(|meaning| (meaning, String::new())).collect();
-        rule.is_on(&Profile { variables, ..Profile::default() }.sight(Part::D, false))
+        rule.is_on(&Profile { variables, ..Profile::default() }.visibility(Part::D, false))
     };
     assert!(is_on(Meaning::Role, MonitorRule::CommitOnlyCurrentTerm));
     assert!(is_on(Meaning::Term, MonitorRule::CommitOnMajority));
@@ -490,7 +490,7 @@ fn a_no_op_right_after_a_snapshot_is_not_taken_for_a_dummy() {
     };
     let sees_logs = |first: Value, then: Value| {
         let run = fed(&[replicated(), saved(2, 1), with_slots(first), with_slots(then)], None);
-        run.observer.monitor.sight.has(Need::LOG)
+        run.observer.monitor.visibility.has(Need::LOG)
     };
     assert!(!sees_logs(json!([]), json!([[1, ""]])));
     assert!(!sees_logs(json!([]), json!([[1, "v1"]])));

@@ -1,7 +1,7 @@
 //! What the search does with the settings of a run.
 
 use crate::json::{BadInput, Json, written};
-use crate::observe::sight::{Need, Sight};
+use crate::observe::visibility::{Need, Visibility};
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
 use crate::run::adapter::Baseline;
@@ -29,14 +29,14 @@ const LATEST_END: u64 = 60_000_000;
 const SOON: u64 = 500_000;
 
 impl RawNode {
-    fn sight(&self) -> Sight {
-        let mut sight = Sight::default();
+    fn visibility(&self) -> Visibility {
+        let mut visibility = Visibility::default();
         let of_state = [Need::TERM, Need::ROLE, Need::VOTE, Need::LOG, Need::COMMIT, Need::TermsOfEntries];
         let of_calls = [Need::Votes, Need::Leaders, Need::Acceptances, Need::Readies, Need::Recovery];
         for need in of_state.into_iter().chain(of_calls).chain(self.is_etcd().then_some(Need::ReadIndexes)) {
-            sight.add(need, None);
+            visibility.add(need, None);
         }
-        sight
+        visibility
     }
 
     fn note(&self, found: Option<RawNodePart>) -> String {
@@ -92,7 +92,7 @@ impl Protocol for RawNode {
         }
         let adapter =
             RawNodeAdapter::new(&settings, names.replicas.len() as u8, setup.baseline.is_none(), records);
-        let observer = Observer::new(names, settings.sight(), records);
+        let observer = Observer::new(names, settings.visibility(), records);
         let mut run = Run::new(adapter, observer, &RunSetup { hop: None, ..setup.clone() }, SCHEDULE_HOP, 0);
         run.recovery = Some(Recovery::new(RECOVERY, self.faults_end.map(Micros)));
         Ok(run)
@@ -115,7 +115,7 @@ impl Protocol for RawNode {
         self.network.get_or_insert(usual);
         Scope {
             faults: schedules::faults_of(self),
-            sight: Some(self.sight()),
+            visibility: Some(self.visibility()),
             part: self.part.filter(|_| !self.is_etcd()).map(|part| written(&part).trim_matches('"').into()),
             baseline_fails: baseline.is_some_and(|outcome| !outcome.bugs.is_empty()),
             note: Some(self.note(found)),

@@ -7,8 +7,8 @@ use serde::Serialize;
 use crate::engine::message::Names;
 use crate::engine::playback::ProgramEvent;
 use crate::json::written;
-use crate::observe::sight::Need;
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::Need;
 use crate::raft::Micros;
 use crate::report::actions::ActionLine;
 use crate::report::findings::FindingReport;
@@ -424,10 +424,10 @@ fn summary(
 }
 
 fn unchecked_rules(group: &Group) -> Vec<String> {
-    let sight = &group.observer.monitor.sight;
+    let visibility = &group.observer.monitor.visibility;
     let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
-    for rule in RULES.iter().filter(|rule| rule.applies(sight)) {
-        if let Some(why) = rule.why_off(sight) {
+    for rule in RULES.iter().filter(|rule| rule.applies(visibility)) {
+        if let Some(why) = rule.why_off(visibility) {
             by_reason.entry(why).or_default().push(rule.title);
         }
     }
@@ -496,7 +496,7 @@ fn not_checked(replay: &Replay, log: &ServiceLog, failure: Option<&TestFailure>)
         all.push(
             "The log, commit and snapshot rules, because a snapshot's index could not be determined.".into(),
         );
-    } else if groups().any(|group| group.observer.monitor.sight.has_lost(Need::LOG)) {
+    } else if groups().any(|group| group.observer.monitor.visibility.has_lost(Need::LOG)) {
         all.push(
             "The log and commit rules after a snapshot, because the log could not be tracked past it.".into(),
         );

@@ -10,7 +10,7 @@ use crate::engine::shown_rpc::ShownRpc;
 use crate::json::{Json, written};
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
-use crate::observe::sight::Sight;
+use crate::observe::visibility::Visibility;
 use crate::protocols::lab::{LabAdapter, Part, Profile, Report, number_of};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::actions::ActionLine;
@@ -156,8 +156,9 @@ impl Group {
             replicas: (0..peers).map(|peer| format!("Peer {peer}")).collect(),
             clients: vec!["Clerk".into()],
         };
-        let sight = profile.as_ref().map_or_else(Sight::default, |profile| profile.sight(Part::D, false));
-        let mut observer = Observer::new(names, sight, is_shown);
+        let visibility =
+            profile.as_ref().map_or_else(Visibility::default, |profile| profile.visibility(Part::D, false));
+        let mut observer = Observer::new(names, visibility, is_shown);
         observer.activity.span = LONGEST_WAIT;
         let mut lab = LabAdapter::new(peers as u8, Part::D, 0, profile, is_shown);
         lab.inspector.placement.is_lost = survey.has_unknown_snapshots;
@@ -515,8 +516,8 @@ impl Group {
     pub fn take_evidence(&mut self, is_end: bool) {
         let mut all = std::mem::take(&mut self.wanted);
         if let Some(journal) = self.observer.monitor.journal.as_ref().filter(|all| !all.records.is_empty()) {
-            let (names, sight) = (&self.observer.names, &self.observer.monitor.sight);
-            let past = Past { records: &journal.records, names, sight, reader: self };
+            let (names, visibility) = (&self.observer.names, &self.observer.monitor.visibility);
+            let past = Past { records: &journal.records, names, visibility, reader: self };
             for (nth, wanted) in all.iter_mut().enumerate() {
                 if wanted.evidence.is_none() && (is_end || wanted.finding.at < journal.now) {
                     let own = Numbered { finding: &wanted.finding, number: Some(2 * nth) };

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::engine::process::SourceLocation;
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::report::full::{Excerpt, FullReport, in_layer, manual_section};
 use crate::report::source::Source;
 use crate::rules::key_value::Layer;
@@ -26,11 +26,11 @@ pub enum RaftVerdict {
 impl RaftVerdict {
     pub fn of(replay: &Replay) -> Self {
         let has_rules_off = |group: &Group| {
-            let sight = &group.observer.monitor.sight;
+            let visibility = &group.observer.monitor.visibility;
             group.survey.has_unknown_snapshots
                 || group.after_old_snapshot.is_some()
-                || sight.has_lost(Need::LOG)
-                || RULES.iter().any(|rule| rule.applies(sight) && rule.why_off(sight).is_some())
+                || visibility.has_lost(Need::LOG)
+                || RULES.iter().any(|rule| rule.applies(visibility) && rule.why_off(visibility).is_some())
         };
         if replay.groups.values().any(|group| !group.findings.all.is_empty() || !group.holds.is_empty()) {
             Self::Broken

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::engine::message::Names;
 use crate::engine::rpc::{Command, Rpc, RpcKind};
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::protocols::lab::SlownessEvidence;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::stalls::{Delivery, MARKED_LINE, why_stalled};
@@ -216,7 +216,7 @@ impl Waiting {
 
     /// Where the time went. The recording of a hang may end long before the test is given up.
     pub fn sentence(&self, observer: &Observer, is_hang: bool) -> Option<String> {
-        let sight = &observer.monitor.sight;
+        let visibility = &observer.monitor.visibility;
         let period = self.period.filter(|_| !self.spent.is_empty())?;
         let mut phases = self.spent.clone();
         let silent: u64 = self.silent.values().sum();
@@ -228,7 +228,7 @@ impl Waiting {
         let parts = spent.into_iter().map(|(phase, &length)| {
             let what = match phase {
                 Phase::NoMajority => "with no majority running and connected",
-                Phase::NoLeader if !sight.has(Need::TERM) => "with no leader that we could recognize",
+                Phase::NoLeader if !visibility.has(Need::TERM) => "with no leader that we could recognize",
                 Phase::NoLeader => "without a leader",
                 Phase::SilentLeader => "with a leader that sent no AppendEntries",
                 Phase::BackingUp => "with a follower rejecting the leader's AppendEntries",

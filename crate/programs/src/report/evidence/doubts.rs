@@ -4,7 +4,7 @@
 use crate::engine::message::Message;
 use crate::engine::rpc::{Command, RpcKind};
 use crate::observe::journal::Happening;
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 
 use crate::raft::NodeId;
 use crate::rules::bugs::KeptConflict;
@@ -70,7 +70,7 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
                 "Wherever you store, send, save or load a snapshot, handle its index and its bytes together, under one lock (§7).",
             ),
         }),
-        Kind::AppliedWithoutMajority { .. } if !past.sight.has(Need::COMMIT) => Some(surfaced(
+        Kind::AppliedWithoutMajority { .. } if !past.visibility.has(Need::COMMIT) => Some(surfaced(
             "We cannot read your commit index, so we do not know which line committed the entry.",
         )),
         Kind::ApplyDiffers { .. } if !past.sees_logs(end) => {
@@ -142,7 +142,7 @@ fn is_compacting(finding: &Finding) -> bool {
 
 fn is_follower(past: &Past<'_>, finding: &Finding, end: usize) -> bool {
     // A leader may commit and step down in one step, so this goes by the state before that step too.
-    let Some(process) = finding.process.filter(|_| past.sight.has(Need::ROLE) && end > 0) else {
+    let Some(process) = finding.process.filter(|_| past.visibility.has(Need::ROLE) && end > 0) else {
         return false;
     };
     !past.leads(process, end) && !past.leads(process, past.step_around(end - 1).start)

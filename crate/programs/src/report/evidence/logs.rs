@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::observe::sight::Need;
 use crate::observe::state::common_prefix;
+use crate::observe::visibility::Need;
 use crate::raft::NodeId;
 
 use super::past::Past;
@@ -35,7 +35,7 @@ impl LogTable {
         let focus = subject.entries.iter().copied().min().unwrap_or(agreed + 1);
         let first = focus.saturating_sub(2).min((longest + 1).saturating_sub(MAX_COLUMNS)).max(1);
         let entries = first..=longest.min(first + MAX_COLUMNS - 1);
-        let (has_commit, is_cut) = (past.sight.has(Need::COMMIT), *entries.end() < longest);
+        let (has_commit, is_cut) = (past.visibility.has(Need::COMMIT), *entries.end() < longest);
 
         let mut head = vec![String::new(), "term".into(), "role".into()];
         head.extend(has_commit.then(|| "commit".into()));

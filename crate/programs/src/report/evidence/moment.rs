@@ -7,9 +7,9 @@ use crate::engine::message::{Answer, Content};
 use crate::engine::process::SourceLocation;
 use crate::observe::journal::{Change, Happening, Part, Record};
 use crate::observe::naming::deciding_line;
-use crate::observe::sight::Need;
 use crate::observe::state::{State, common_prefix};
 use crate::observe::variables::PeerIndex;
+use crate::observe::visibility::Need;
 use crate::raft::NodeId;
 use crate::report::words::list;
 use crate::rules::finding::{Earlier, Explanation, Finding, Kind};
@@ -336,7 +336,7 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
     let snapshot = (!sees_log && (after.snapshot > 0 || before.snapshot > 0)).then(|| {
         format!("saved snapshot up to {}", changed(&before.snapshot.to_string(), &after.snapshot.to_string()))
     });
-    let is_seen = |need: Need| if need == Need::LOG { sees_log } else { past.sight.has(need) };
+    let is_seen = |need: Need| if need == Need::LOG { sees_log } else { past.visibility.has(need) };
     let seen = parts.iter().filter(|(_, need)| is_seen(*need) && after.term.is_some());
     Vec::from_iter(seen.map(describe).chain(snapshot)).join(", ")
 }

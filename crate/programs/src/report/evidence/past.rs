@@ -5,8 +5,8 @@ use std::rc::Rc;
 use crate::engine::message::{Message, Names};
 use crate::json::Json;
 use crate::observe::journal::{Happening, Record};
-use crate::observe::sight::Sight;
 use crate::observe::state::{CommitVariable, State};
+use crate::observe::visibility::Visibility;
 use crate::raft::NodeId;
 use crate::sim::Address;
 
@@ -23,7 +23,7 @@ pub trait Reader {
 pub struct Past<'a> {
     pub records: &'a [Record],
     pub names: &'a Names,
-    pub sight: &'a Sight,
+    pub visibility: &'a Visibility,
     pub reader: &'a dyn Reader,
 }
 

@@ -7,8 +7,8 @@ use std::rc::Rc;
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::{Rpc, RpcKind};
 use crate::observe::activity::Exchange;
-use crate::observe::sight::Need;
 use crate::observe::state::common_prefix;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 use crate::rules::monitor::Monitor;
 
@@ -59,7 +59,7 @@ pub(super) fn matching_index(
 
     let log = &monitor.state(leader).log;
     let mut shared = 0;
-    if monitor.sight.has(Need::LOG) && monitor.sight.has(Need::TermsOfEntries) {
+    if monitor.visibility.has(Need::LOG) && monitor.visibility.has(Need::TermsOfEntries) {
         shared = common_prefix(log, &monitor.state(follower).log);
     }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
 use crate::observe::activity::Exchange;
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::monitor::Monitor;
@@ -213,7 +213,7 @@ impl Stall<'_> {
         }
         // If the leader takes no command, its followers cannot be blamed for lacking one.
         let lacks_command =
-            self.monitor.sight.has(Need::LOG) && self.first_late_entry(leader, term).is_none();
+            self.monitor.visibility.has(Need::LOG) && self.first_late_entry(leader, term).is_none();
         if lacks_command && late.first_applied.is_none() {
             return None;
         }
@@ -269,7 +269,7 @@ impl Stall<'_> {
         {
             return *of_term == term && (late.has_command)(command.name());
         }
-        if self.monitor.sight.has(Need::LOG) {
+        if self.monitor.visibility.has(Need::LOG) {
             return false;
         }
         // A response may not say which request it answers. Then all that follow the request have to accept.
@@ -288,7 +288,7 @@ impl Stall<'_> {
 
     /// The index counts from 0. An entry of an earlier term may never be committed.
     fn first_late_entry(&self, peer: NodeId, term: i64) -> Option<usize> {
-        let late = self.late.as_ref().filter(|_| self.monitor.sight.has(Need::LOG))?;
+        let late = self.late.as_ref().filter(|_| self.monitor.visibility.has(Need::LOG))?;
         let log = &self.monitor.state(peer).log;
         log.iter().position(|entry| {
             entry.term.is_none_or(|own| own == term) && entry.value.is_some_and(late.has_value)
@@ -303,7 +303,7 @@ impl Stall<'_> {
 
         // If the leader has never applied anything, it does not matter for which command the index has risen.
         let has_applied_nothing =
-            self.monitor.sight.has(Need::Applies) && self.monitor.services.applied_by(leader) == 0;
+            self.monitor.visibility.has(Need::Applies) && self.monitor.services.applied_by(leader) == 0;
         if has_applied_nothing && first.commit.is_some() && last.commit > first.commit {
             return Some(true);
         }
@@ -318,7 +318,7 @@ impl Stall<'_> {
 
     /// The peer holds a new command, and so does a majority.
     fn not_applied(&self, leader: NodeId, peer: NodeId, term: i64) -> Diagnosis {
-        let entry = self.first_late_entry(peer, term).filter(|_| self.monitor.sight.has(Need::COMMIT));
+        let entry = self.first_late_entry(peer, term).filter(|_| self.monitor.visibility.has(Need::COMMIT));
         let announced = if peer == leader { self.has_announced_commit(leader) } else { None };
         let stage = match (entry, announced) {
             (Some(entry), _) if self.monitor.state(peer).commit <= entry => Stage::NotCommitted,

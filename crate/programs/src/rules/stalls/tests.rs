@@ -9,9 +9,9 @@ use crate::engine::rpc::{Rpc, RpcKind};
 use crate::observe::activity::{Exchange, TimerReset};
 use crate::observe::history::History;
 use crate::observe::observation::{Observation, Tracked};
-use crate::observe::sight::{Need, Sight};
 use crate::observe::state::{Entry, Lines, State};
 use crate::observe::variables::PeerIndex;
+use crate::observe::visibility::{Need, Visibility};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::monitor::Monitor;
 use crate::sim::{Address, ClientId};
@@ -142,10 +142,10 @@ fn a_candidate_with_a_majority_in_the_first_or_last_election_is_no_loser() {
 
 /// Replica 0 leads term 1 with nine entries, and replica 1 holds the first `held` of them.
 fn cluster(follower_term: i64, held: usize, snapshot: i64) -> Monitor {
-    let mut sight = Sight::default();
-    sight.add(Need::LOG, None);
-    sight.add(Need::TermsOfEntries, None);
-    let mut monitor = Monitor::new(3, sight);
+    let mut visibility = Visibility::default();
+    visibility.add(Need::LOG, None);
+    visibility.add(Need::TermsOfEntries, None);
+    let mut monitor = Monitor::new(3, visibility);
     for (id, term, length) in [(0, 1, 9), (1, follower_term, held)] {
         let log = (0..length).map(|value| Entry { term: Some(1), value: Some(value) }).collect();
         let state = State { term: Some(term), log, ..State::default() };
@@ -199,7 +199,7 @@ fn a_leader_at_index_0_is_not_told_to_back_up_even_if_the_logs_are_unknown() {
                 Numbers::from_iter([("prevlogindex".into(), 0), ("prevlogterm".into(), previous_term)]);
         }
 
-        let monitor = Monitor::new(3, Sight::default());
+        let monitor = Monitor::new(3, Visibility::default());
         let stall = Stall { window: &window(&rejected), monitor: &monitor, leader: None, late: None };
         assert_eq!(stall.diagnose().unwrap().cause.rejection, Some(reason));
     }

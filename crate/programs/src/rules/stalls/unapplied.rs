@@ -4,7 +4,7 @@
 //! looks forgotten. The entry has to stay unapplied through seconds of heartbeats, and then be applied after the next
 //! command. The second half shows that we have read the commit index and the log correctly.
 
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId};
 use crate::rules::monitor::Monitor;
 
@@ -32,7 +32,7 @@ struct Backlog {
 
 impl Backlog {
     fn of(replica: NodeId, monitor: &Monitor) -> Option<Self> {
-        if !monitor.sight.has(Need::LOG) || !monitor.sight.has(Need::COMMIT) {
+        if !monitor.visibility.has(Need::LOG) || !monitor.visibility.has(Need::COMMIT) {
             return None;
         }
         let (state, advances) = (monitor.state(replica), monitor.trail.advances.get(&replica)?);

@@ -2,7 +2,7 @@
 //!
 //! Such a cluster works again once the recovery has brought every replica back, so [`check`] runs just before that.
 
-use crate::observe::sight::Need;
+use crate::observe::visibility::Need;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::monitor::Monitor;
 
@@ -14,7 +14,7 @@ const LONGEST_WAIT: Micros = Micros(8_000_000);
 
 /// The leader's first uncommitted entry of its own term, if the leader and these followers hold a majority of its copies.
 pub(super) fn held_entry(monitor: &Monitor, leader: NodeId, followers: NodeSet) -> Option<HeldEntry> {
-    if !monitor.sight.has(Need::LOG) || !monitor.sight.has(Need::COMMIT) {
+    if !monitor.visibility.has(Need::LOG) || !monitor.visibility.has(Need::COMMIT) {
         return None;
     }
     let state = monitor.state(leader);

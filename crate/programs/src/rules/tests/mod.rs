@@ -13,9 +13,9 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::observe::observation::{Claim, Observation};
-use crate::observe::sight::{Need, Sight};
 use crate::observe::state::{Entry, LineAt, Lines, State};
 use crate::observe::variables::Meaning;
+use crate::observe::visibility::{Need, Visibility};
 use crate::raft::{Micros, NodeId};
 
 use super::finding::{Explanation, Finding, Kind};
@@ -31,14 +31,14 @@ fn line(line: u32) -> Option<Rc<SourceLocation>> {
     Some(Rc::new(SourceLocation { file: "raft".into(), line, function: None, callers: Vec::new() }))
 }
 
-fn sight_without(hidden: &[Need]) -> Sight {
+fn visibility_without(hidden: &[Need]) -> Visibility {
     use Need::{Acceptances, Answers, Applies, Leaders, Recovery, TermsOfEntries, Votes};
     let others = [Votes, Leaders, Recovery, TermsOfEntries, Acceptances, Applies, Answers];
-    let mut sight = Sight::default();
+    let mut visibility = Visibility::default();
     for need in Meaning::ALL.map(Need::Variable).into_iter().chain(others) {
-        sight.add(need, hidden.contains(&need).then(|| "it is hidden".into()));
+        visibility.add(need, hidden.contains(&need).then(|| "it is hidden".into()));
     }
-    sight
+    visibility
 }
 
 /// A log is written as "1a 2b 2": each entry's term, and a letter for its value if it has one.
@@ -78,7 +78,7 @@ impl Cluster {
     }
 
     fn without(replicas: usize, hidden: &[Need]) -> Self {
-        Self { monitor: Monitor::new(replicas, sight_without(hidden)), now: 0 }
+        Self { monitor: Monitor::new(replicas, visibility_without(hidden)), now: 0 }
     }
 
     fn next_line(&self) -> Option<Rc<SourceLocation>> {
@@ -123,12 +123,16 @@ impl Cluster {
 #[test]
 fn a_rule_is_off_with_the_reason_if_one_of_its_needs_is_hidden() {
     let listed = RULES.iter().find(|listed| listed.rule == MonitorRule::CommitOnMajority).unwrap();
-    let state = |sight: &Sight| {
-        (listed.applies(sight), listed.why_off(sight).map(String::from), listed.rule.is_on(sight))
+    let state = |visibility: &Visibility| {
+        (
+            listed.applies(visibility),
+            listed.why_off(visibility).map(String::from),
+            listed.rule.is_on(visibility),
+        )
     };
-    assert_eq!(state(&sight_without(&[Need::VOTE])), (true, None, true));
-    assert_eq!(state(&sight_without(&[Need::COMMIT])), (true, Some("it is hidden".into()), false));
-    assert_eq!(state(&Sight::default()), (false, None, false));
+    assert_eq!(state(&visibility_without(&[Need::VOTE])), (true, None, true));
+    assert_eq!(state(&visibility_without(&[Need::COMMIT])), (true, Some("it is hidden".into()), false));
+    assert_eq!(state(&Visibility::default()), (false, None, false));
 }
 
 #[test]

@@ -39,7 +39,7 @@ impl Need {
 
 /// A need that the adapter does not mention does not apply to its protocol.
 #[derive(Clone, Debug, Default)]
-pub struct Sight {
+pub struct Visibility {
     seen: BTreeSet<Need>,
     /// Why the adapter does not see each of these in this program, as a clause.
     missing: BTreeMap<Need, String>,
@@ -49,7 +49,7 @@ pub struct Sight {
     pub unread: Vec<String>,
 }
 
-impl Sight {
+impl Visibility {
     pub fn add(&mut self, need: Need, why_missing: Option<String>) {
         match why_missing {
             Some(why) => drop(self.missing.insert(need, why)),
