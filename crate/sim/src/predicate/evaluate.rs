@@ -27,7 +27,7 @@ pub(super) type Named = [NodeId; MAX_NAMES];
 
 impl Expr {
     /// Its value, given the state of its temporal operators.
-    pub(super) fn worth(&self, context: &EvalContext<'_>, memory: &[bool]) -> Value {
+    pub(super) fn evaluate(&self, context: &EvalContext<'_>, memory: &[bool]) -> Value {
         self.value(context, memory, &mut [NodeId(0); MAX_NAMES], 0)
     }
 
@@ -39,18 +39,20 @@ impl Expr {
         named: &mut Named,
         names: usize,
     ) -> Value {
-        let mut worth = |part: &Self| part.value(context, memory, named, names);
+        let mut evaluate = |part: &Self| part.value(context, memory, named, names);
         match self {
             Self::Literal(value) => value.clone(),
             Self::Whole(whole) => whole.value(context),
             Self::Variable(_, index) => named.get(*index).copied().into(),
-            Self::Field(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, context)),
+            Self::Field(of, field) => {
+                evaluate(of).replica().map_or(Value::None, |id| field.value(id, context))
+            }
             Self::Many(of, many, key) => {
-                let (of, key) = (worth(of).replica(), worth(key));
+                let (of, key) = (evaluate(of).replica(), evaluate(key));
                 of.map_or(Value::None, |id| many.value(id, &key, context))
             }
             Self::Pair(pair, one, other) => {
-                let both = worth(one).replica().zip(worth(other).replica());
+                let both = evaluate(one).replica().zip(evaluate(other).replica());
                 both.map_or(Value::None, |both| pair.value(both, context))
             }
             Self::Client(id, field) => field.value(*id, context),
@@ -66,12 +68,14 @@ impl Expr {
                 let at = offset.of(&named[..names], context).map(|at| at + offset.half(names, context));
                 at.is_some_and(|at| memory.get(at) == Some(&true)).into()
             }
-            Self::Not(one) => (!worth(one).is_true()).into(),
-            Self::And(one, other) => (worth(one).is_true() && worth(other).is_true()).into(),
-            Self::Or(one, other) => (worth(one).is_true() || worth(other).is_true()).into(),
-            Self::Compare(comparator, one, other) => comparator.holds(&worth(one), &worth(other)).into(),
-            Self::Plus(one, other) => sum(&worth(one), &worth(other), |one, other| one + other),
-            Self::Minus(one, other) => sum(&worth(one), &worth(other), |one, other| one - other),
+            Self::Not(one) => (!evaluate(one).is_true()).into(),
+            Self::And(one, other) => (evaluate(one).is_true() && evaluate(other).is_true()).into(),
+            Self::Or(one, other) => (evaluate(one).is_true() || evaluate(other).is_true()).into(),
+            Self::Compare(comparator, one, other) => {
+                comparator.holds(&evaluate(one), &evaluate(other)).into()
+            }
+            Self::Plus(one, other) => sum(&evaluate(one), &evaluate(other), |one, other| one + other),
+            Self::Minus(one, other) => sum(&evaluate(one), &evaluate(other), |one, other| one - other),
             Self::Each(quantifier, _, one) => {
                 let values = (0..context.cluster.replicas().len()).map(|id| {
                     if let Some(bound) = named.get_mut(names) {

@@ -82,7 +82,7 @@ fn descriptions(scenario: &str, sought: &str) -> Vec<String> {
 }
 
 /// The value of an expression at the end of a scenario's run.
-fn worth(scenario: &str, expression: &str) -> String {
+fn evaluate(scenario: &str, expression: &str) -> String {
     let size = Scenario::read(scenario).expect("the scenario is right").cluster_size();
     let run = run(scenario, &[]);
     let context = EvalContext { cluster: run.cluster(), checker: &run.watcher.checker, records: &[] };
@@ -129,7 +129,7 @@ fn replicas_have_the_fields_of_the_paper() {
         ("S2.matchIndex[S5]", "none"),
         ("S2.votedFor.role", "leader"),
     ] {
-        assert_eq!(worth(PUT, expression), value, "{expression}");
+        assert_eq!(evaluate(PUT, expression), value, "{expression}");
     }
 }
 
@@ -155,7 +155,7 @@ fn cluster_fields_can_be_queried() {
         ("S1.role = leader.role", "true"),
         ("S2.role = leader.role", "false"),
     ] {
-        assert_eq!(worth(PUT, expression), value, "{expression}");
+        assert_eq!(evaluate(PUT, expression), value, "{expression}");
     }
 }
 
@@ -176,11 +176,11 @@ fn clients_expose_their_pending_request_and_last_answer() {
         ("C1.leader", "S1"),
         ("C1.leader.role = leader", "true"),
     ] {
-        assert_eq!(worth(&asked, expression), value, "{expression}");
+        assert_eq!(evaluate(&asked, expression), value, "{expression}");
     }
-    assert_eq!((worth(PUT, "C1.open"), worth(PUT, "C1.waitsFor")), ("0".into(), "none".into()));
+    assert_eq!((evaluate(PUT, "C1.open"), evaluate(PUT, "C1.waitsFor")), ("0".into(), "none".into()));
     assert_eq!(moments(PUT, "C1.open = 1 then C1.answer = \"ok\"").len(), 1);
-    assert_eq!(worth(PUT, "C1.value"), "none", "a put is answered without one");
+    assert_eq!(evaluate(PUT, "C1.value"), "none", "a put is answered without one");
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn quantifiers_look_at_each_replica() {
         ("some A: all B: B.votedFor = A", "true"),
         ("not some S: S.role = candidate or S.role = pre-candidate", "true"),
     ] {
-        assert_eq!(worth(PUT, expression), value, "{expression}");
+        assert_eq!(evaluate(PUT, expression), value, "{expression}");
     }
 }
 
@@ -210,7 +210,7 @@ fn and_binds_tighter_than_or_and_not_tighter_than_both() {
         ("5 - 2 - 1", "2"),
         ("5 - (2 - 1)", "4"),
     ] {
-        assert_eq!(worth(PUT, expression), value, "{expression}");
+        assert_eq!(evaluate(PUT, expression), value, "{expression}");
     }
 }
 
@@ -224,7 +224,7 @@ fn missing_values_are_none_and_are_unordered() {
         ("S2.matchIndex[S1] != none", "false"),
         ("S1.log[S1.log[9].term].term", "none"),
     ] {
-        assert_eq!(worth(PUT, expression), value, "{expression}");
+        assert_eq!(evaluate(PUT, expression), value, "{expression}");
     }
 }
 
@@ -244,7 +244,7 @@ fn a_crashed_replica_exposes_only_its_disk() {
         ("S2.lastIndex", "2"),
         ("up", "4"),
     ] {
-        assert_eq!(worth(&crashed, expression), value, "{expression}");
+        assert_eq!(evaluate(&crashed, expression), value, "{expression}");
     }
 }
 
@@ -262,7 +262,7 @@ fn a_predicate_is_found_where_it_becomes_true_and_not_while_it_stays_so() {
 
 #[test]
 fn a_quantifier_over_all_replicas_may_have_parentheses_like_the_others() {
-    assert_eq!(worth(PUT, "some(S: S.role = leader) and all (A, B: A.term = B.term)"), "true");
+    assert_eq!(evaluate(PUT, "some(S: S.role = leader) and all (A, B: A.term = B.term)"), "true");
     assert_eq!(refused("some(S: S.role = leader"), "column 24: ')' is expected here");
 }
 
@@ -671,7 +671,7 @@ proptest! {
         let scenario = Scenario::read(PUT).expect("the scenario is right");
         let (cluster, checker) = (Cluster::new(&scenario), Checker::default());
         let context = EvalContext { cluster: &cluster, checker: &checker, records: &[] };
-        prop_assert!(matches!(root.worth(&context, &[]), Value::Truth(_)));
+        prop_assert!(matches!(root.evaluate(&context, &[]), Value::Truth(_)));
     }
 }
 

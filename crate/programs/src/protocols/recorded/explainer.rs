@@ -61,12 +61,12 @@ fn best_profile(replay: &Replay) -> Profile {
     );
     // A leader without votes makes a late profile doubt the replies, but the first election has shown what they mean.
     let sees_votes = all.iter().any(|profile| profile.sees_votes);
-    let worth = |profile: &Profile| {
+    let score = |profile: &Profile| {
         profile.variables.len()
             + usize::from(profile.sees_votes)
             + usize::from(profile.sees_acceptances.is_some())
     };
-    Profile { sees_votes, ..all.into_iter().max_by_key(worth).unwrap_or_default() }
+    Profile { sees_votes, ..all.into_iter().max_by_key(score).unwrap_or_default() }
 }
 
 /// How long the only group has been left alone, and who has led it.
