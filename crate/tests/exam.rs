@@ -142,18 +142,18 @@ fn an_unexpected_answer_is_reported_with_the_outcome_of_its_request() {
     let client = put["src"].as_str().expect("it has an address").to_owned();
     let again = exam.receive(&answer(&put, "redirect", None), 1_000.0).letters;
     assert!(again[0].text.contains(&format!("{client}-2")), "{again:?}");
-    let complaint = |exam: &mut Exam, request: &Value| {
+    let error_of = |exam: &mut Exam, request: &Value| {
         exam.receive(&answer(request, "ok", None), 1_000.0).incorrect.map(|why| why.to_string())
     };
     let said = format!("datagram.MID: {client} was answered redirect and has retried with another MID");
-    assert_eq!(complaint(&mut exam, &put), Some(said));
+    assert_eq!(error_of(&mut exam, &put), Some(said));
     let mut unknown = put;
     unknown["MID"] = json!("7");
     let said = format!("datagram.MID: {client} sent no request with this MID");
-    assert_eq!(complaint(&mut exam, &unknown), Some(said));
+    assert_eq!(error_of(&mut exam, &unknown), Some(said));
     assert_eq!(counts(&exam).incorrect, 2);
     unknown["MID"] = json!(format!("{client}-2"));
-    assert_eq!([complaint(&mut exam, &unknown), complaint(&mut exam, &unknown)], [None, None]);
+    assert_eq!([error_of(&mut exam, &unknown), error_of(&mut exam, &unknown)], [None, None]);
     assert_eq!(counts(&exam).duplicates, 1, "a repeat of ok");
 }
 

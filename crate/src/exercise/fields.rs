@@ -21,7 +21,7 @@ pub(super) fn list<'a, T>(
     let Some(item) = object.get(key) else { return Ok(Vec::new()) };
     let items = item.items()?;
     if items.len() > most {
-        return Err(item.complaint(format!("{} items are not allowed: at most {most}", items.len())));
+        return Err(item.error(format!("{} items are not allowed: at most {most}", items.len())));
     }
     items.map(read).collect()
 }
@@ -30,7 +30,7 @@ pub(super) fn list<'a, T>(
 pub(super) fn words(item: Item<'_>, most: usize) -> Result<String, BadInput> {
     let text = prose(item, most)?;
     if text.trim().is_empty() {
-        Err(item.complaint("it must not be empty: students read it".into()))
+        Err(item.error("it must not be empty: students read it".into()))
     } else {
         Ok(text)
     }

@@ -153,7 +153,7 @@ pub(super) fn answers_in<T: DeserializeOwned>(json: &Json, count: usize) -> Resu
     let list = Item::root(json, "hand-in").object()?.need("answers")?;
     let answers: Vec<Option<T>> = list.derived()?;
     if answers.len() != count {
-        return Err(list.complaint(format!("{} answers do not fit {} questions", answers.len(), count)));
+        return Err(list.error(format!("{} answers do not fit {} questions", answers.len(), count)));
     }
     Ok(answers)
 }

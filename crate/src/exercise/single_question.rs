@@ -63,7 +63,7 @@ impl SingleQuestion {
         object.need("title")?.text(400)?;
         let version = object.need("version")?;
         if version.derived::<u64>()? > FORMAT {
-            return Err(version.complaint("this task needs a newer version of Raft Playground".to_owned()));
+            return Err(version.error("this task needs a newer version of Raft Playground".to_owned()));
         }
         let (asked, subject) = read_subject(&json)?;
         let question = Self { id, version: format!("{FORMAT}-{}", version_of(&asked)), subject };

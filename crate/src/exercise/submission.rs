@@ -160,7 +160,7 @@ fn actions(object: &mut Object<'_>, size: ClusterSize) -> Result<Vec<TimedAction
     let list = object.need("actions")?;
     let items = list.items()?;
     if items.len() > MAX_ACTIONS {
-        return Err(list.complaint(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
+        return Err(list.error(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
     }
     let actions: Vec<TimedAction> =
         items.map(|item| read_timed_actions(item, size)).collect::<Result<_, _>>()?;

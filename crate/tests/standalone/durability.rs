@@ -124,7 +124,7 @@ fn write_numbers_continue_after_a_restart() {
 fn missing_repeated_or_invalid_writes_are_refused_with_their_place() {
     let vote = |write: u64, term: u64| json!({ "write": write, "term": term, "votedFor": null });
     let entry = |term: u64| json!({ "term": term, "op": "no_op" });
-    for (durable, complaint) in [
+    for (durable, error) in [
         (json!([vote(2, 1)]), "options.durable[0].write: 2 is not allowed: expected 1 next"),
         (json!([vote(1, 1), vote(3, 1)]), "options.durable[1].write: 3 is not allowed: expected 2 next"),
         (json!([vote(1, 1), vote(1, 1)]), "options.durable[1].write: 1 is not allowed: expected 2 next"),
@@ -158,6 +158,6 @@ fn missing_repeated_or_invalid_writes_are_refused_with_their_place() {
         (json!([{ "write": 1, "vote": "0001" }]), "options.durable[0]: unknown key \"vote\""),
     ] {
         let said = refused(&durable);
-        assert!(said.starts_with(complaint), "{said}\n{complaint}");
+        assert!(said.starts_with(error), "{said}\n{error}");
     }
 }

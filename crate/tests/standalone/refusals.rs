@@ -39,14 +39,14 @@ fn append() -> Value {
 
 #[test]
 fn a_text_that_is_not_a_message_is_refused() {
-    for (text, complaint) in [
+    for (text, error) in [
         ("", "line 1, column 0: the text is empty"),
         ("hello", "line 1, column 1: invalid JSON from here on"),
         ("{\"src\": \"0001\"", "line 1, column 14: the text ends in the middle of the JSON"),
         ("7", "message: 7 is not allowed: expected an object"),
         ("[]", "message: [] is not allowed: expected an object"),
     ] {
-        assert!(said_to(text).starts_with(complaint), "{}\n{complaint}", said_to(text));
+        assert!(said_to(text).starts_with(error), "{}\n{error}", said_to(text));
     }
 }
 
@@ -67,7 +67,7 @@ fn a_write_with_a_number_but_no_session_is_refused() {
 #[test]
 fn a_wrong_field_is_refused_with_its_place() {
     let replicas = "0000, 0001, 0002, 0003, 0004";
-    for (datagram, complaint) in [
+    for (datagram, error) in [
         (without(get(), "src"), "message: the key \"src\" is missing".into()),
         (with(get(), "src", json!("15")), "message.src: \"15\" is not allowed: expected four uppercase hex".into()),
         (with(get(), "src", json!("001c")), "message.src: \"001c\" is not allowed: expected four uppercase".into()),
@@ -113,7 +113,7 @@ fn a_wrong_field_is_refused_with_its_place() {
         ),
     ] {
         let said = said_to(&datagram.to_string());
-        assert!(said.starts_with(&complaint), "{said}\n{complaint}");
+        assert!(said.starts_with(&error), "{said}\n{error}");
     }
 }
 
@@ -143,7 +143,7 @@ fn an_invalid_time_is_refused_and_time_never_runs_backward() {
 fn invalid_options_are_refused_with_their_place() {
     let twice = json!({ "peers": ["0001", "0001"] });
     let many: Vec<_> = (1..40).map(|number| format!("{number:04}")).collect();
-    for (more, complaint) in [
+    for (more, error) in [
         (json!({ "id": "S1" }), "options.id: \"S1\" is not allowed: expected four uppercase hex digits"),
         (twice, "options.peers[1]: 0001 is listed twice"),
         (json!({ "peers": ["0000"] }), "options.peers[0]: 0000 is listed twice"),
@@ -158,7 +158,7 @@ fn invalid_options_are_refused_with_their_place() {
     ] {
         let refused = StandaloneReplica::new(&options("0000", &more).to_string(), 0, 0.0);
         let refused = refused.expect_err("it is wrong").to_string();
-        assert!(refused.starts_with(complaint), "{refused}\n{complaint}");
+        assert!(refused.starts_with(error), "{refused}\n{error}");
     }
 }
 

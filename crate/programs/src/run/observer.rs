@@ -21,7 +21,7 @@ use crate::rules::list::MonitorRule;
 use crate::rules::monitor::Monitor;
 use crate::sim::Address;
 
-use super::routed::{Complaint, Routed};
+use super::routed::{ProtocolError, Routed};
 
 pub struct Observer {
     pub names: Names,
@@ -179,7 +179,7 @@ impl Observer {
 
     /// The protocol has read a replica's message.
     pub fn routed(&mut self, at: Micros, from: NodeId, message: &Message, routed: &Routed) {
-        if let Some(Complaint::Malformed(why)) = &routed.complaint {
+        if let Some(ProtocolError::Malformed(why)) = &routed.error {
             return self.found(Finding::new(at, from, Kind::Incorrect(why.clone()), None));
         }
         let (&[Address::Client(client)], Content::Answer(answer), Some(request)) =
@@ -208,7 +208,7 @@ impl Observer {
         });
         let Monitor { history, visibility, .. } = &self.monitor;
         let get = &history.operations()[id];
-        let unexpected = routed.complaint.as_ref().and_then(|_| explain_value(history, get));
+        let unexpected = routed.error.as_ref().and_then(|_| explain_value(history, get));
         let stale = || MonitorRule::ReadFresh.is_on(visibility).then(|| check_read(history, get)).flatten();
         if let Some(kind) = unexpected {
             self.found(Finding::new(at, from, kind, message.place.clone()));

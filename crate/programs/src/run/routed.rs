@@ -19,7 +19,7 @@ pub struct Routed {
     /// What clients send now.
     pub requests: Vec<(NodeId, Rc<Message>)>,
     pub kill: Vec<NodeId>,
-    pub complaint: Option<Complaint>,
+    pub error: Option<ProtocolError>,
     /// What the message has revealed. A recorded run shows these after the message.
     pub findings: Vec<Finding>,
     /// What a tick does to the run.
@@ -54,7 +54,7 @@ impl Notice {
 
 /// Why the protocol counts a datagram as incorrect.
 #[derive(Debug)]
-pub enum Complaint {
+pub enum ProtocolError {
     /// A get is answered with another value than its client expects.
     WrongValue,
     Malformed(BadInput),

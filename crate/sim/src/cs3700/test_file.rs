@@ -250,7 +250,7 @@ mod tests {
         TestFile::read(text).unwrap_or_else(|bad| panic!("{text}: {bad}"))
     }
 
-    fn complaint(text: &str) -> String {
+    fn error_of(text: &str) -> String {
         TestFile::read(text).expect_err(text).to_string()
     }
 
@@ -328,7 +328,7 @@ mod tests {
             (r#"{"lifetime": 5, "requests": 1}"#, "replicas"),
             (r#"{"lifetime": 5, "replicas": 5}"#, "requests"),
         ] {
-            assert_eq!(complaint(text), format!("test: the key \"{key}\" is missing"));
+            assert_eq!(error_of(text), format!("test: the key \"{key}\" is missing"));
         }
     }
 
@@ -370,7 +370,7 @@ mod tests {
             let mut object: serde_json::Value = serde_json::from_str(&with("")).expect("it is JSON");
             object[key] = serde_json::from_str(value).expect("it is JSON");
             let value = object[key].to_string();
-            let said = complaint(&object.to_string());
+            let said = error_of(&object.to_string());
             assert_eq!(said, format!("test.{key}: {value} is not allowed: expected {allowed}"));
         }
     }
@@ -402,14 +402,14 @@ mod tests {
                 "test.tests.maximum_put_fail_fraction: 1.5 is not allowed: expected 0 to 1",
             ),
         ] {
-            assert_eq!(complaint(&with(keys)), said);
+            assert_eq!(error_of(&with(keys)), said);
         }
     }
 
     #[test]
     fn more_requests_than_the_default_max_packets_require_that_key() {
         assert_eq!(
-            complaint(r#"{"lifetime": 30, "replicas": 5, "requests": 20001}"#),
+            error_of(r#"{"lifetime": 30, "replicas": 5, "requests": 20001}"#),
             "test.requests: 20001 requests need max_packets: its default, 20000, is too low"
         );
     }
@@ -450,7 +450,7 @@ mod tests {
         assert_eq!(version(&with("")), GraderVersion::V2);
         assert_eq!(version(&with(r#""grader": 1"#)), GraderVersion::V1);
         assert_eq!(
-            complaint(&with(r#""grader": 3"#)),
+            error_of(&with(r#""grader": 3"#)),
             "test.grader: 3 is not allowed: expected a whole number from 1 to 2"
         );
     }

@@ -95,7 +95,7 @@ impl Taken {
         };
         let is_hello = kind.word() == Some("hello");
         let odd_address = |item: Item<'_>, is_right: bool, usual: &str| {
-            (!is_right).then(|| item.complaint(format!("{} passes, but {usual} is usual", item.shown())))
+            (!is_right).then(|| item.error(format!("{} passes, but {usual} is usual", item.shown())))
         };
         let odd = odd_address(src, replica(src).is_some(), "the address of the replica itself")
             .or_else(|| {
@@ -172,7 +172,7 @@ mod tests {
         Taken::read(text, FIVE)
     }
 
-    fn complaint(text: &str) -> String {
+    fn error_of(text: &str) -> String {
         read(text).expect_err(text).to_string()
     }
 
@@ -293,10 +293,10 @@ mod tests {
     #[test]
     fn anything_but_a_json_object_is_incorrect() {
         assert_eq!(
-            complaint(r#"{"src": "0001""#),
+            error_of(r#"{"src": "0001""#),
             "line 1, column 14: the text ends in the middle of the JSON"
         );
-        assert_eq!(complaint("[1]"), "datagram: [1] is not allowed: expected an object");
+        assert_eq!(error_of("[1]"), "datagram: [1] is not allowed: expected an object");
     }
 
     #[test]
@@ -306,7 +306,7 @@ mod tests {
         for (missing, _) in fields {
             let others = fields.iter().filter(|(key, _)| *key != missing);
             let others: Vec<String> = others.map(|(key, value)| format!(r#""{key}": {value}"#)).collect();
-            let said = complaint(&format!("{{{}}}", others.join(", ")));
+            let said = error_of(&format!("{{{}}}", others.join(", ")));
             assert_eq!(said, format!("datagram: the key \"{missing}\" is missing"));
         }
     }
@@ -332,13 +332,13 @@ mod tests {
             ("0001", "001c", "FFFF", format!("datagram.dst: \"001c\" is not allowed: expected {everyone}")),
         ] {
             let text = format!(r#"{{"src": "{src}", "dst": "{dst}", "leader": "{leader}", "type": "x"}}"#);
-            assert_eq!(complaint(&text), said);
+            assert_eq!(error_of(&text), said);
         }
     }
 
     #[test]
     fn an_answer_without_a_mid_or_of_another_type_is_incorrect() {
-        let to_client = |rest: &str| complaint(&with(&format!(r#""dst": "0015", "leader": "FFFF", {rest}"#)));
+        let to_client = |rest: &str| error_of(&with(&format!(r#""dst": "0015", "leader": "FFFF", {rest}"#)));
         assert_eq!(to_client(r#""type": "ok""#), "datagram: the key \"MID\" is missing");
         let said = "datagram.type: \"put\" is not allowed: expected ok, fail or redirect to a client";
         assert_eq!(to_client(r#""type": "put", "MID": "0015-1""#), said);

@@ -27,8 +27,8 @@ pub struct Loaded {
 /// If Python refuses it: where and why.
 pub fn loads(text: &str) -> Result<Loaded, BadInput> {
     let mut scanner = Scanner { text, at: 0, odd: None };
-    let json = scanner.message().map_err(|why| scanner.complaint(scanner.at, why))?;
-    let odd = scanner.odd.map(|(at, what)| scanner.complaint(at, what));
+    let json = scanner.message().map_err(|why| scanner.error(scanner.at, why))?;
+    let odd = scanner.odd.map(|(at, what)| scanner.error(at, what));
     Ok(Loaded { json, odd })
 }
 
@@ -46,7 +46,7 @@ struct Scanner<'a> {
 }
 
 impl Scanner<'_> {
-    fn complaint(&self, at: usize, why: Wrong) -> BadInput {
+    fn error(&self, at: usize, why: Wrong) -> BadInput {
         let ends = at >= self.text.len();
         let before = &self.text.as_bytes()[..(at + 1).min(self.text.len())];
         let line = before.iter().filter(|&&byte| byte == b'\n').count() + 1;

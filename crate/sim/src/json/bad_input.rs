@@ -11,7 +11,7 @@ pub struct BadInput(Box<Details>);
 
 #[derive(Clone, PartialEq, Eq)]
 struct Details {
-    complaint: Complaint,
+    error: Complaint,
     /// The message names it too, so it is neither compared nor written out.
     missing_key: Option<&'static str>,
 }
@@ -32,7 +32,7 @@ impl BadInput {
     #[inline(never)]
     #[must_use]
     pub fn new(place: String, message: String) -> Self {
-        Self(Box::new(Details { complaint: Complaint { place, message }, missing_key: None }))
+        Self(Box::new(Details { error: Complaint { place, message }, missing_key: None }))
     }
 
     #[inline(never)]
@@ -51,26 +51,26 @@ impl BadInput {
     /// The same error, for an input that is a part of `parent`.
     #[must_use]
     pub fn inside(mut self, parent: &str) -> Self {
-        self.0.complaint.place = format!("{parent}.{}", self.place);
+        self.0.error.place = format!("{parent}.{}", self.place);
         self
     }
 }
 
 impl PartialEq for BadInput {
     fn eq(&self, other: &Self) -> bool {
-        self.0.complaint == other.0.complaint
+        self.0.error == other.0.error
     }
 }
 
 impl Serialize for BadInput {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_newtype_struct("BadInput", &self.0.complaint)
+        serializer.serialize_newtype_struct("BadInput", &self.0.error)
     }
 }
 
 impl fmt::Debug for BadInput {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_tuple("BadInput").field(&self.0.complaint).finish()
+        out.debug_tuple("BadInput").field(&self.0.error).finish()
     }
 }
 
@@ -78,7 +78,7 @@ impl Deref for BadInput {
     type Target = Complaint;
 
     fn deref(&self) -> &Complaint {
-        &self.0.complaint
+        &self.0.error
     }
 }
 

@@ -55,7 +55,7 @@ impl Error {
     fn at(self, item: Item<'_>) -> BadInput {
         match self {
             Self::Allowed(allowed) => item.refused(&allowed),
-            Self::Message(message) => item.complaint(message),
+            Self::Message(message) => item.error(message),
             Self::Missing(key) => BadInput::missing(item.place(), key),
             Self::Placed(bad) => bad,
         }

@@ -69,14 +69,14 @@ impl<'a> Item<'a> {
 
     /// An error about this value.
     #[must_use]
-    pub fn complaint(self, message: String) -> BadInput {
+    pub fn error(self, message: String) -> BadInput {
         BadInput::new(self.place(), message)
     }
 
     /// The error that this value is not among the allowed ones.
     #[must_use]
     pub fn refused(self, allowed: &str) -> BadInput {
-        self.complaint(format!("{} is not allowed: expected {allowed}", self.shown()))
+        self.error(format!("{} is not allowed: expected {allowed}", self.shown()))
     }
 
     /// Whether the value is `null`.
@@ -104,7 +104,7 @@ impl<'a> Item<'a> {
         let items = self.items_of_any_number()?;
         if items.len() > LONGEST_LIST {
             let message = format!("{} items are not allowed: at most {LONGEST_LIST}", items.len());
-            return Err(self.complaint(message));
+            return Err(self.error(message));
         }
         Ok(items)
     }
@@ -146,7 +146,7 @@ impl<'a> Item<'a> {
     pub fn text(self, max: usize) -> Result<&'a str, BadInput> {
         let text = self.word().ok_or_else(|| self.refused("a string"))?;
         if text.len() > max {
-            return Err(self.complaint(format!("{} bytes are not allowed: at most {max}", text.len())));
+            return Err(self.error(format!("{} bytes are not allowed: at most {max}", text.len())));
         }
         Ok(text)
     }
@@ -323,11 +323,11 @@ impl<'a> Object<'a> {
         self.known.dedup();
         if let Some(key) = self.unknown().next() {
             let known = self.known.join(", ");
-            return Err(self.item.complaint(format!("unknown key {}; valid keys: {known}", shown(key))));
+            return Err(self.item.error(format!("unknown key {}; valid keys: {known}", shown(key))));
         }
         let times = |key: &str| self.pairs.iter().filter(|(other, _)| other == key).count();
         match self.known.iter().find(|key| times(key) > 1) {
-            Some(key) => Err(self.item.complaint(format!("the key \"{key}\" appears twice"))),
+            Some(key) => Err(self.item.error(format!("the key \"{key}\" appears twice"))),
             None => Ok(()),
         }
     }
@@ -352,7 +352,7 @@ pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
     if text.len() > max {
         let length = text.chars().count();
         if length > max {
-            return Err(item.complaint(format!("{length} characters are not allowed: at most {max}")));
+            return Err(item.error(format!("{length} characters are not allowed: at most {max}")));
         }
     }
     Ok(text.into())

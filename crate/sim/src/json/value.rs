@@ -58,7 +58,7 @@ impl Json {
     /// If the text is not JSON. The error has a line and column.
     pub fn parse_any_length(text: &str) -> Result<Self, BadInput> {
         let text = without_byte_order_mark(text);
-        serde_json::from_str(text).map_err(|error| complaint(text, &error))
+        serde_json::from_str(text).map_err(|error| syntax_error(text, &error))
     }
 
     /// Whether a text starts as JSON, but ends too early.
@@ -105,7 +105,7 @@ fn without_byte_order_mark(text: &str) -> &str {
 }
 
 /// Explains why a text is not JSON. The parser's own message is left out, because it is about the parser's internals.
-fn complaint(text: &str, error: &serde_json::Error) -> BadInput {
+fn syntax_error(text: &str, error: &serde_json::Error) -> BadInput {
     let message = if text.trim_ascii().is_empty() {
         "the text is empty"
     } else if error.is_eof() {

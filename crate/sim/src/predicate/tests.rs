@@ -403,7 +403,7 @@ fn a_rule_that_decides_is_found() {
 
 #[test]
 fn errors_name_the_column_and_what_is_allowed() {
-    for (text, complaint) in [
+    for (text, error) in [
         ("S3.rol = leader", "column 4: a replica has no \"rol\"; its fields are up, role, term,"),
         ("S9.term", "column 1: S9 is not a replica of this cluster: S1 to S5"),
         (
@@ -450,7 +450,7 @@ fn errors_name_the_column_and_what_is_allowed() {
         ("'Ä", "column 1: ''' is not allowed"),
     ] {
         let said = refused(text);
-        assert!(said.starts_with(complaint), "{text}: {said}");
+        assert!(said.starts_with(error), "{text}: {said}");
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
     let items = list.items()?;
     if items.len() > MAX_CAPTIONS {
         let message = format!("{} captions are not allowed: at most {MAX_CAPTIONS}", items.len());
-        return Err(list.complaint(message));
+        return Err(list.error(message));
     }
     let mut captions = Vec::new();
     let mut latest = Micros::ZERO;
@@ -62,7 +62,7 @@ fn cue(object: &mut Object<'_>, caption: Item<'_>, latest: &mut Micros) -> Resul
             Ok(Cue::At(time))
         }
         (None, Some(when)) => predicate(when).map(Cue::When),
-        _ => Err(caption.complaint("a caption has either \"at_ms\" or \"when\"".into())),
+        _ => Err(caption.error("a caption has either \"at_ms\" or \"when\"".into())),
     }
 }
 

@@ -39,17 +39,17 @@ fn read_regions(item: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Resul
     for (name, members) in item.object()?.pairs() {
         let name = region_name(name, item)?;
         if layout.region_names().any(|other| other == name) {
-            return Err(item.complaint(format!("the region {} appears twice", shown(&name))));
+            return Err(item.error(format!("the region {} appears twice", shown(&name))));
         }
         if layout.regions.len() == MAX_REGIONS {
-            return Err(item.complaint(format!("too many regions: at most {MAX_REGIONS}")));
+            return Err(item.error(format!("too many regions: at most {MAX_REGIONS}")));
         }
 
         let mut region = Region { name, members: Vec::new(), is_isolated: false };
         for listed in members.items()? {
             let member = member(listed, size)?;
             if layout.region_of(member).is_some() || region.members.contains(&member) {
-                return Err(listed.complaint(format!("{member} is listed twice")));
+                return Err(listed.error(format!("{member} is listed twice")));
             }
             region.add(member);
         }
@@ -96,7 +96,7 @@ fn read_links(links: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result
         }
         if layout.links.iter().any(|other| other.has_same_ends(&link)) {
             let [one, other] = &link.between;
-            return Err(item.complaint(format!("{one} and {other} already have a link, for both directions")));
+            return Err(item.error(format!("{one} and {other} already have a link, for both directions")));
         }
         layout.links.push(link);
     }
@@ -121,7 +121,7 @@ fn read_timeouts(timeouts: Item<'_>, size: ClusterSize, layout: &mut Layout) -> 
         let site = refuse_client(site_named(name, timeouts, size)?, timeouts)?;
         check_site(&site, layout, timeouts)?;
         if layout.timeouts.iter().any(|(other, _)| *other == site) {
-            return Err(timeouts.complaint(format!("{site} is listed twice")));
+            return Err(timeouts.error(format!("{site} is listed twice")));
         }
 
         layout.timeouts.push((site, limits::election_timeout(range)?));
@@ -143,7 +143,7 @@ fn region_name(name: &str, place: Item<'_>) -> Result<String, BadInput> {
         return Ok(name.into());
     };
 
-    Err(place.complaint(format!("{} cannot be a region: {rule}", shown(&name))))
+    Err(place.error(format!("{} cannot be a region: {rule}", shown(&name))))
 }
 
 pub(super) fn region(item: Item<'_>) -> Result<String, BadInput> {
@@ -167,7 +167,7 @@ fn site_named(name: &str, place: Item<'_>, size: ClusterSize) -> Result<Site, Ba
     match Address::named(name) {
         None => region_name(name, place).map(Site::Region),
         Some(member) if size.members().any(|known| known == member) => Ok(Site::Member(member)),
-        Some(member) => Err(place.complaint(format!("this cluster has no {member}"))),
+        Some(member) => Err(place.error(format!("this cluster has no {member}"))),
     }
 }
 
@@ -177,7 +177,7 @@ pub(super) fn region_or_replica(item: Item<'_>, size: ClusterSize) -> Result<Sit
 
 fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {
     if let Site::Member(Address::Client(client)) = site {
-        return Err(place.complaint(format!("{client} is a client: expected a region or a replica")));
+        return Err(place.error(format!("{client} is a client: expected a region or a replica")));
     }
     Ok(site)
 }
@@ -185,7 +185,7 @@ fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {
 /// Refuses a site that is an unknown region.
 pub(super) fn check_site(site: &Site, layout: &Layout, place: Item<'_>) -> Result<(), BadInput> {
     let Some(name) = site.region() else { return Ok(()) };
-    check_region(name, &layout.region_names().collect::<Vec<_>>()).map_err(|message| place.complaint(message))
+    check_region(name, &layout.region_names().collect::<Vec<_>>()).map_err(|message| place.error(message))
 }
 
 pub(super) fn check_region(name: &str, known: &[&str]) -> Result<(), String> {

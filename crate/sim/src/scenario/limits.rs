@@ -114,7 +114,7 @@ pub(super) fn sync_of<Time>(
             return Err(nobody(item, &shown(&name), "replica", 'S', size.replicas));
         };
         if disks.iter().any(|&(other, _)| other == id) {
-            return Err(item.complaint(format!("{id} is listed twice")));
+            return Err(item.error(format!("{id} is listed twice")));
         }
         disks.push((id, sync(item)?));
     }
@@ -160,7 +160,7 @@ pub fn rule(item: Item<'_>) -> Result<Rule, BadInput> {
     let named = |rule: &Rule| Some(rule.name()) == item.word();
     Rule::ALL.iter().copied().find(named).ok_or_else(|| {
         let names: Vec<_> = Rule::ALL.iter().map(|rule| rule.name()).collect();
-        item.complaint(format!("{} is not a rule: {}", item.shown(), names.join(", ")))
+        item.error(format!("{} is not a rule: {}", item.shown(), names.join(", ")))
     })
 }
 
@@ -202,7 +202,7 @@ impl ClusterSize {
         for item in list.items()? {
             let id = self.replica(item)?;
             if !set.insert(id) {
-                return Err(item.complaint(format!("{id} is listed twice")));
+                return Err(item.error(format!("{id} is listed twice")));
             }
         }
         Ok(set)
@@ -226,5 +226,5 @@ fn nobody(item: Item<'_>, who: &str, what: &str, letter: char, count: u8) -> Bad
         1 => format!("only {letter}1"),
         _ => format!("{letter}1 to {letter}{count}"),
     };
-    item.complaint(format!("{who} is not a {what} of this cluster: {names}"))
+    item.error(format!("{who} is not a {what} of this cluster: {names}"))
 }

@@ -94,7 +94,7 @@ impl Questions {
         let questions = list(object, "asks", MAX_QUESTIONS, Ask::read)?;
         if !are_unique(questions.iter().map(|question| question.id.as_str()).chain([GOAL_ID])) {
             let message = format!("each question needs a unique id other than \"{GOAL_ID}\"");
-            return Err(object.need("asks")?.complaint(message));
+            return Err(object.need("asks")?.error(message));
         }
 
         let goal_points = object.read("goal_points", Points::read)?.unwrap_or(Points::ONE);
@@ -135,11 +135,11 @@ impl Ask {
             _ => {
                 let message =
                     "it needs exactly one of \"choices\" (at least two), \"number\" and \"written\"";
-                return Err(item.complaint(message.into()));
+                return Err(item.error(message.into()));
             }
         };
         if !are_unique(choices.iter().map(|choice| choice.id.as_str())) {
-            return Err(item.complaint("each choice needs a unique id".into()));
+            return Err(item.error("each choice needs a unique id".into()));
         }
 
         Ok(Self { id, says, points, kind, choices, several, unit, version })

@@ -20,7 +20,7 @@ use crate::rules::stalls::requests::{ReplicaStep, RequestWatch};
 use crate::run::adapter::{Adapter, Baseline, Launch, Stepped};
 use crate::run::observer::Observer;
 use crate::run::recovery::Probe;
-use crate::run::routed::{Complaint, Routed};
+use crate::run::routed::{ProtocolError, Routed};
 use crate::scenario::write_action;
 use crate::sim::{Action, Address, ClientId, Workload};
 
@@ -129,14 +129,14 @@ impl Cs3700Adapter {
         let has_value = heard.is_some_and(|heard| heard.fields.get("value").is_some());
         let mut routed = Routed {
             kill: output.kill.iter().filter_map(|name| self.names.replica(name)).collect(),
-            complaint: output.incorrect.map(|why| {
+            error: output.incorrect.map(|why| {
                 let is_wrong_value = has_value && why.place == "datagram.value";
-                if is_wrong_value { Complaint::WrongValue } else { Complaint::Malformed(why) }
+                if is_wrong_value { ProtocolError::WrongValue } else { ProtocolError::Malformed(why) }
             }),
             deadline: output.deadline.map(|ms| Micros((ms * 1_000.0).round() as u64)),
             ..Routed::default()
         };
-        self.unexpected_values += u64::from(matches!(routed.complaint, Some(Complaint::WrongValue)));
+        self.unexpected_values += u64::from(matches!(routed.error, Some(ProtocolError::WrongValue)));
 
         for datagram in output.letters {
             let Some(to) = self.names.replica(&datagram.to) else { continue };

@@ -6,7 +6,7 @@ use crate::engine::process::SourceLocation;
 use crate::report::words::narrow_margin;
 use crate::rules::finding::Goroutine;
 
-use super::messages::{Complaint, complaint_in};
+use super::messages::{TesterError, tester_error_in};
 
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -167,27 +167,29 @@ impl TestFailure {
 }
 
 fn symptom_in(text: &str) -> Option<Symptom> {
-    Some(match complaint_in(text)? {
-        Complaint::TwoLeaders => Symptom::TwoLeaders { term: number_after(text, "term ")? },
-        Complaint::OutOfOrder => {
+    Some(match tester_error_in(text)? {
+        TesterError::TwoLeaders => Symptom::TwoLeaders { term: number_after(text, "term ")? },
+        TesterError::OutOfOrder => {
             let index = number_after(text, ", got ").or_else(|| number_after(text, "out of order "))?;
             Symptom::OutOfOrder { server: number_after(text, "server ")?, index }
         }
-        Complaint::CommandsDiffer => Symptom::CommandsDiffer {
+        TesterError::CommandsDiffer => Symptom::CommandsDiffer {
             index: number_after(text, "index=").or_else(|| number_after(text, "index "))?,
             servers: number_after(text, "server=").zip(number_after(text, "!= server=")),
         },
-        Complaint::BadSnapshot => Symptom::BadSnapshot,
-        Complaint::CommitWithoutMajority => Symptom::CommitWithoutMajority,
-        Complaint::NoAgreement => {
+        TesterError::BadSnapshot => Symptom::BadSnapshot,
+        TesterError::CommitWithoutMajority => Symptom::CommitWithoutMajority,
+        TesterError::NoAgreement => {
             Symptom::NoAgreement { command: between(text, "one(", ") failed").map(String::from) }
         }
-        Complaint::NoLeader | Complaint::UnstableTerm => Symptom::NoLeader,
-        Complaint::UnexpectedLeader => Symptom::LeaderWithoutMajority { server: number_after(text, "but ")? },
-        Complaint::TooManyRpcs => Symptom::TooManyRpcs,
-        Complaint::StateTooLarge => Symptom::StateTooLarge,
-        Complaint::TooSlow => Symptom::TooSlow,
-        Complaint::Unfinished => Symptom::Unfinished,
-        Complaint::ApplyError | Complaint::WrongAnswer => Symptom::Other,
+        TesterError::NoLeader | TesterError::UnstableTerm => Symptom::NoLeader,
+        TesterError::UnexpectedLeader => {
+            Symptom::LeaderWithoutMajority { server: number_after(text, "but ")? }
+        }
+        TesterError::TooManyRpcs => Symptom::TooManyRpcs,
+        TesterError::StateTooLarge => Symptom::StateTooLarge,
+        TesterError::TooSlow => Symptom::TooSlow,
+        TesterError::Unfinished => Symptom::Unfinished,
+        TesterError::ApplyError | TesterError::WrongAnswer => Symptom::Other,
     })
 }

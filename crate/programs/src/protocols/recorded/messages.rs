@@ -1,7 +1,7 @@
 //! The one table of what MIT's testers print when a test fails. The testers of 2020 to 2026 use the same messages.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Complaint {
+pub enum TesterError {
     TwoLeaders,
     OutOfOrder,
     CommandsDiffer,
@@ -28,18 +28,18 @@ pub enum Complaint {
 /// - "Reliable: Wrong number of puts" and "Get(1) returns (1, 2) != (1, 1)", if a retry ends in `ErrMaybe`.
 /// - "Dec's in minority completed" if `Submit` gives up early, and "Submit 7 in minority completed" if it only calls
 ///   `Start` after the partition has healed.
-const MESSAGES: [(Complaint, &[&str]); 15] = [
-    (Complaint::TwoLeaders, &["(>1) leaders"]),
-    (Complaint::OutOfOrder, &["apply out of order"]),
-    (Complaint::CommandsDiffer, &["commit index=", "committed values"]),
+const MESSAGES: [(TesterError, &[&str]); 15] = [
+    (TesterError::TwoLeaders, &["(>1) leaders"]),
+    (TesterError::OutOfOrder, &["apply out of order"]),
+    (TesterError::CommandsDiffer, &["commit index=", "committed values"]),
     (
-        Complaint::BadSnapshot,
+        TesterError::BadSnapshot,
         &["snapshot doesn't match", "snapshot decode error", "snapshot Decode() error", "nil snapshot"],
     ),
-    (Complaint::ApplyError, &["apply error"]),
-    (Complaint::CommitWithoutMajority, &["committed but no majority"]),
+    (TesterError::ApplyError, &["apply error"]),
+    (TesterError::CommitWithoutMajority, &["committed but no majority"]),
     (
-        Complaint::WrongAnswer,
+        TesterError::WrongAnswer,
         &[
             "history is not linearizable",
             "get wrong value",
@@ -52,15 +52,15 @@ const MESSAGES: [(Complaint, &[&str]); 15] = [
             "skipped puts … on server",
         ],
     ),
-    (Complaint::NoAgreement, &["failed to reach agreement", " decided for index "]),
-    (Complaint::NoLeader, &["expected one leader"]),
-    (Complaint::UnexpectedLeader, &["expected no leader"]),
-    (Complaint::UnstableTerm, &["servers disagree on term", "term changed too often"]),
-    (Complaint::TooManyRpcs, &["too many RPC", "too many or few RPC"]),
-    (Complaint::StateTooLarge, &["Log size too large", "logs were not trimmed", "RaftStateSize()"]),
-    (Complaint::TooSlow, &["took longer than", "too slowly"]),
+    (TesterError::NoAgreement, &["failed to reach agreement", " decided for index "]),
+    (TesterError::NoLeader, &["expected one leader"]),
+    (TesterError::UnexpectedLeader, &["expected no leader"]),
+    (TesterError::UnstableTerm, &["servers disagree on term", "term changed too often"]),
+    (TesterError::TooManyRpcs, &["too many RPC", "too many or few RPC"]),
+    (TesterError::StateTooLarge, &["Log size too large", "logs were not trimmed", "RaftStateSize()"]),
+    (TesterError::TooSlow, &["took longer than", "too slowly"]),
     (
-        Complaint::Unfinished,
+        TesterError::Unfinished,
         &[
             "did not complete",
             "didn't complete",
@@ -73,9 +73,9 @@ const MESSAGES: [(Complaint, &[&str]); 15] = [
     ),
 ];
 
-pub fn complaint_in(text: &str) -> Option<Complaint> {
+pub fn tester_error_in(text: &str) -> Option<TesterError> {
     let row = MESSAGES.iter().find(|(_, patterns)| patterns.iter().any(|pattern| contains(text, pattern)));
-    row.map(|&(complaint, _)| complaint)
+    row.map(|&(error, _)| error)
 }
 
 fn contains(text: &str, pattern: &str) -> bool {

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::messages::{Complaint, complaint_in};
+use super::messages::{TesterError, tester_error_in};
 use super::tester_files::is_students_file;
 
 mod hang;
@@ -128,23 +128,23 @@ enum Delay {
 }
 
 fn delay_in(text: &str) -> Delay {
-    let Some(complaint) = complaint_in(text) else { return Delay::MayCause };
-    match complaint {
-        Complaint::TwoLeaders
-        | Complaint::OutOfOrder
-        | Complaint::CommandsDiffer
-        | Complaint::BadSnapshot
-        | Complaint::ApplyError
-        | Complaint::CommitWithoutMajority
-        | Complaint::WrongAnswer => Delay::CannotCause,
-        Complaint::NoAgreement => Delay::Stall { wait_ms: WAIT_FOR_AGREEMENT_MS },
-        Complaint::NoLeader => Delay::Stall { wait_ms: WAIT_FOR_LEADER_MS },
-        Complaint::UnexpectedLeader
-        | Complaint::UnstableTerm
-        | Complaint::TooManyRpcs
-        | Complaint::StateTooLarge
-        | Complaint::TooSlow
-        | Complaint::Unfinished => Delay::MayCause,
+    let Some(error) = tester_error_in(text) else { return Delay::MayCause };
+    match error {
+        TesterError::TwoLeaders
+        | TesterError::OutOfOrder
+        | TesterError::CommandsDiffer
+        | TesterError::BadSnapshot
+        | TesterError::ApplyError
+        | TesterError::CommitWithoutMajority
+        | TesterError::WrongAnswer => Delay::CannotCause,
+        TesterError::NoAgreement => Delay::Stall { wait_ms: WAIT_FOR_AGREEMENT_MS },
+        TesterError::NoLeader => Delay::Stall { wait_ms: WAIT_FOR_LEADER_MS },
+        TesterError::UnexpectedLeader
+        | TesterError::UnstableTerm
+        | TesterError::TooManyRpcs
+        | TesterError::StateTooLarge
+        | TesterError::TooSlow
+        | TesterError::Unfinished => Delay::MayCause,
     }
 }
 
@@ -201,7 +201,7 @@ impl TestEnding {
             (
                 Self::Message { text, at_ms: Some(at_ms), .. },
                 Self::Message { text: first_text, at_ms: Some(first_at_ms), .. },
-            ) => complaint_in(text) == complaint_in(first_text) && *at_ms >= first_at_ms - TOLERANCE_MS,
+            ) => tester_error_in(text) == tester_error_in(first_text) && *at_ms >= first_at_ms - TOLERANCE_MS,
             _ => false,
         }
     }

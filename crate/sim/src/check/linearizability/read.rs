@@ -132,7 +132,7 @@ fn operation(item: Item<'_>) -> Result<Operation, BadInput> {
     let outcome = outcome(&mut object, &call)?;
     if returned.is_none() && outcome != Outcome::Unknown {
         let message = "\"returned\" is null: the outcome must then be \"unknown\"";
-        return Err(item.complaint(message.into()));
+        return Err(item.error(message.into()));
     }
     object.finish()?;
     Ok(Operation { client, key, call, invoked, returned, outcome })

@@ -24,14 +24,14 @@ impl AddressBook {
         for item in peers.items()? {
             let address = WireAddress::read(item)?;
             if addresses.contains(&address) {
-                return Err(item.complaint(format!("{address} is listed twice")));
+                return Err(item.error(format!("{address} is listed twice")));
             }
             addresses.push(address);
         }
         let most = usize::from(NodeSet::CAPACITY) - 1;
         if addresses.len() - 1 > most {
             let count = addresses.len() - 1;
-            return Err(peers.complaint(format!("{count} peers are not allowed: at most {most}")));
+            return Err(peers.error(format!("{count} peers are not allowed: at most {most}")));
         }
         addresses.sort_unstable();
         let index = addresses.iter().take_while(|&&address| address < me).count();
@@ -82,7 +82,7 @@ impl AddressBook {
         for item in list.items()? {
             let id = self.read_replica(item)?;
             if !set.insert(id) {
-                return Err(item.complaint(format!("{} is listed twice", self.address(id))));
+                return Err(item.error(format!("{} is listed twice", self.address(id))));
             }
         }
         Ok(set)

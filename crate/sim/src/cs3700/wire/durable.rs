@@ -186,7 +186,7 @@ fn read_snapshot(
     let data = object.need("data")?;
     let state = read_bytes(data)?.into();
     if Store::from_image(&state).is_err() {
-        return Err(data.complaint("these bytes are not a store: expected bytes that a replica wrote".into()));
+        return Err(data.error("these bytes are not a store: expected bytes that a replica wrote".into()));
     }
     object.finish()?;
     Ok(Rc::new(Snapshot { last_index, last_term, configuration, state }))

@@ -69,7 +69,7 @@ pub fn read(
         && let Some(number) = object.get("sequence").or_else(|| object.get("unanswered"))
     {
         let message = "this number needs \"session\", from the answer to open_session";
-        return Err(number.complaint(message.into()));
+        return Err(number.error(message.into()));
     }
 
     let way = if let Op::Get { .. } = op { object.read("read", scenario::reads)? } else { None };

@@ -224,7 +224,7 @@ fn groups(item: Item<'_>, size: ClusterSize) -> Result<Vec<Vec<NodeId>>, BadInpu
         for member in list.items()? {
             let id = size.replica(member)?;
             if placed >> id.0 & 1 == 1 {
-                return Err(member.complaint(format!("{id} is listed twice")));
+                return Err(member.error(format!("{id} is listed twice")));
             }
             placed |= 1 << id.0;
             group.push(id);
@@ -259,7 +259,7 @@ fn target(item: Item<'_>, size: ClusterSize) -> Result<scenario::Target, BadInpu
         return Ok(scenario::Target::Leader);
     }
 
-    let replica = size.replica(item).map_err(|bad| item.complaint(format!("{}, or \"leader\"", bad.message)));
+    let replica = size.replica(item).map_err(|bad| item.error(format!("{}, or \"leader\"", bad.message)));
     replica.map(scenario::Target::Replica)
 }
 
@@ -282,9 +282,10 @@ fn role(item: Item<'_>, size: ClusterSize) -> Result<FaultTarget, BadInput> {
         Some("leader") => Ok(FaultTarget::Leader),
         Some("follower") => Ok(FaultTarget::Follower),
         Some("any") => Ok(FaultTarget::Any),
-        _ => size.replica(item).map(FaultTarget::Replica).map_err(|bad| {
-            item.complaint(format!("{}, or \"leader\", \"follower\" or \"any\"", bad.message))
-        }),
+        _ => size
+            .replica(item)
+            .map(FaultTarget::Replica)
+            .map_err(|bad| item.error(format!("{}, or \"leader\", \"follower\" or \"any\"", bad.message))),
     }
 }
 

@@ -75,7 +75,7 @@ pub(super) fn configure(keys: &mut Keys<'_, '_>) -> Result<(NodeSet, NodeSet, Op
 pub(super) fn clock(keys: &mut Keys<'_, '_>) -> Result<(NodeId, Option<Rate>, Option<i64>), BadInput> {
     let (rate, jump) = (keys.optional::<Speed>("rate")?, keys.optional::<Delay>("jump_ms")?);
     if rate.is_none() && jump.is_none() {
-        return Err(keys.object.need("do")?.complaint("\"clock\" needs \"rate\" or \"jump_ms\"".into()));
+        return Err(keys.object.need("do")?.error("\"clock\" needs \"rate\" or \"jump_ms\"".into()));
     }
     Ok((keys.need::<Replica>("replica")?, rate, jump))
 }

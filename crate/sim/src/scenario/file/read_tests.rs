@@ -14,7 +14,7 @@ fn read(text: &str) -> Scenario {
 }
 
 /// The error for a text, as "place: message".
-fn complaint(text: &str) -> String {
+fn error_of(text: &str) -> String {
     Scenario::read(text).expect_err(text).to_string()
 }
 
@@ -29,7 +29,7 @@ fn refusal(text: &str) -> String {
 #[test]
 fn a_scenario_may_name_its_schema_but_only_at_the_top() {
     assert_eq!(read(r#"{"$schema": "scenario.schema.json", "replicas": 3}"#), read(r#"{"replicas": 3}"#));
-    assert!(complaint(r#"{"raft": {"$schema": ""}}"#).contains("unknown key"));
+    assert!(error_of(r#"{"raft": {"$schema": ""}}"#).contains("unknown key"));
 }
 
 #[test]
@@ -37,9 +37,9 @@ fn a_comment_is_named_as_the_cause() {
     for text in
         ["// mine\n{}", "{\r\n \"title\": \"é\", /* mine */ }", "{\"seed\": 1 # mine\n}", "{} // mine"]
     {
-        assert!(complaint(text).contains("does not allow comments"), "{text}");
+        assert!(error_of(text).contains("does not allow comments"), "{text}");
     }
-    assert!(complaint(r#"{"title": "// mine",}"#).contains("extra comma"));
+    assert!(error_of(r#"{"title": "// mine",}"#).contains("extra comma"));
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn text_that_is_not_json_is_refused_with_line_and_column() {
         ("[]", "scenario: [] is not allowed: expected an object"),
         ("null", "scenario: null is not allowed: expected an object"),
     ] {
-        assert_eq!(complaint(text), said, "{text}");
+        assert_eq!(error_of(text), said, "{text}");
     }
 }
 
@@ -123,16 +123,16 @@ fn a_byte_order_mark_is_ignored() {
 #[test]
 fn texts_and_lists_that_are_too_long_or_deep_are_refused() {
     let long = format!("{{\"title\": \"{}\"}}", "x".repeat(1_000_000));
-    assert_eq!(complaint(&long), "text: 1000013 bytes are not allowed: at most 1000000");
+    assert_eq!(error_of(&long), "text: 1000013 bytes are not allowed: at most 1000000");
     let deep = "[".repeat(10_000);
-    assert_eq!(complaint(&deep), format!("line 1, column 128: {NO_JSON}"));
+    assert_eq!(error_of(&deep), format!("line 1, column 128: {NO_JSON}"));
     let many = format!("{{\"actions\": [{}0]}}", "0,".repeat(100_000));
-    assert_eq!(complaint(&many), "scenario.actions: 100001 items are not allowed: at most 100000");
+    assert_eq!(error_of(&many), "scenario.actions: 100001 items are not allowed: at most 100000");
     let title = format!(r#"{{"title": "{}"}}"#, "é".repeat(201));
-    assert_eq!(complaint(&title), "scenario.title: 201 characters are not allowed: at most 200");
+    assert_eq!(error_of(&title), "scenario.title: 201 characters are not allowed: at most 200");
     assert_eq!(read(&title.replacen('é', "", 1)).title.chars().count(), 200);
     let about = format!(r#"{{"about": "{}"}}"#, "é".repeat(2_001));
-    assert_eq!(complaint(&about), "scenario.about: 2001 characters are not allowed: at most 2000");
+    assert_eq!(error_of(&about), "scenario.about: 2001 characters are not allowed: at most 2000");
 }
 
 /// A scenario with nothing but this value.
@@ -236,25 +236,25 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
         ("actions[0].at_ms", "1e300", "0 to 1000000000 ms"),
         ("actions[0].at_ms", "{}", "0 to 1000000000 ms"),
     ] {
-        let said = complaint(&with(place, value));
+        let said = error_of(&with(place, value));
         let value = if value == "1e300" { "1e+300" } else { value };
         assert_eq!(said, format!("scenario.{place}: {value} is not allowed: expected {allowed}"));
     }
-    let zero = complaint(&with("network.latency_ms", "[0, 1]"));
+    let zero = error_of(&with("network.latency_ms", "[0, 1]"));
     assert_eq!(zero, "scenario.network.latency_ms[0]: 0 is not allowed: expected 0.001 to 60000 ms");
-    let long = complaint(&with("network.latency_ms", "[1, 60001]"));
+    let long = error_of(&with("network.latency_ms", "[1, 60001]"));
     assert_eq!(long, "scenario.network.latency_ms[1]: 60001 is not allowed: expected 0.001 to 60000 ms");
-    let short = complaint(&with("raft.election_timeout_ms", "[0.999, 2]"));
+    let short = error_of(&with("raft.election_timeout_ms", "[0.999, 2]"));
     assert_eq!(short, "scenario.raft.election_timeout_ms[0]: 0.999 is not allowed: expected 1 to 600000 ms");
-    let slow = complaint(&with("disk.sync_ms_of", r#"{"S3": 10001}"#));
+    let slow = error_of(&with("disk.sync_ms_of", r#"{"S3": 10001}"#));
     assert_eq!(slow, "scenario.disk.sync_ms_of.S3: 10001 is not allowed: expected 0 to 10000 ms");
-    let whose = complaint(&with("disk.sync_ms_of", r#"{"S3": 1, "S6": 1}"#));
+    let whose = error_of(&with("disk.sync_ms_of", r#"{"S3": 1, "S6": 1}"#));
     assert_eq!(whose, "scenario.disk.sync_ms_of.S6: \"S6\" is not a replica of this cluster: S1 to S5");
 }
 
 #[test]
 fn a_long_value_is_shown_shortened() {
-    let said = complaint(&with("network.loss", &format!("\"{}\"", "é".repeat(100))));
+    let said = error_of(&with("network.loss", &format!("\"{}\"", "é".repeat(100))));
     let shown = "é".repeat(39);
     assert_eq!(
         said,
@@ -264,11 +264,11 @@ fn a_long_value_is_shown_shortened() {
 
 #[test]
 fn duplicate_keys_are_refused() {
-    let said = complaint(r#"{"replicas": 5, "actions": [], "network": {"loss": 0}, "actions": []}"#);
+    let said = error_of(r#"{"replicas": 5, "actions": [], "network": {"loss": 0}, "actions": []}"#);
     assert_eq!(said, "scenario: the key \"actions\" appears twice");
-    let said = complaint(r#"{"network": {"loss": 0, "loss": 0}}"#);
+    let said = error_of(r#"{"network": {"loss": 0, "loss": 0}}"#);
     assert_eq!(said, "scenario.network: the key \"loss\" appears twice");
-    let said = complaint(&with("disk.sync_ms_of", r#"{"S1": 1200, "S1": 10}"#));
+    let said = error_of(&with("disk.sync_ms_of", r#"{"S1": 1200, "S1": 10}"#));
     assert_eq!(said, "scenario.disk.sync_ms_of.S1: S1 is listed twice");
 }
 
@@ -307,16 +307,16 @@ fn unknown_keys_are_refused_everywhere() {
             "scenario.actions[0]: unknown key \"node\"; valid keys: at_ms, do, replica, torn",
         ),
     ] {
-        assert_eq!(complaint(text), said);
+        assert_eq!(error_of(text), said);
     }
     assert!(
-        complaint(r#"{"replica": 5}"#).starts_with("scenario: unknown key \"replica\"; valid keys: title, ")
+        error_of(r#"{"replica": 5}"#).starts_with("scenario: unknown key \"replica\"; valid keys: title, ")
     );
 }
 
 #[test]
 fn the_error_for_an_unknown_rule_lists_all_rules() {
-    let said = complaint(r#"{"rules_off": ["KeepVoteInTerm", "Paxos"]}"#);
+    let said = error_of(r#"{"rules_off": ["KeepVoteInTerm", "Paxos"]}"#);
     assert!(
         said.starts_with("scenario.rules_off[1]: \"Paxos\" is not a rule: StepDownOnHigherTerm, "),
         "{said}"
@@ -386,7 +386,7 @@ fn a_cs3700_workload_needs_all_its_keys() {
         ("0.8", "1.1", "scenario.workload.course.mix: 1.1 is not allowed: expected 0 to 1"),
         ("20000}", "20000}, \"rate\": 1", "scenario.workload: unknown key \"rate\"; valid keys: course"),
     ] {
-        assert_eq!(complaint(&whole.replacen(from, to, 1)), said);
+        assert_eq!(error_of(&whole.replacen(from, to, 1)), said);
     }
 }
 
@@ -664,10 +664,10 @@ fn the_initial_voters_are_a_list_or_a_count_or_all_replicas() {
         ("[]", "[] is not allowed: expected a list of replicas, or how many, 1 to 5"),
         ("\"S1\"", "\"S1\" is not allowed: expected a list of replicas, or how many, 1 to 5"),
     ] {
-        assert_eq!(complaint(&with("voters", value)), format!("scenario.voters: {said}"));
+        assert_eq!(error_of(&with("voters", value)), format!("scenario.voters: {said}"));
     }
     assert_eq!(
-        complaint(&with("voters", r#"["S6"]"#)),
+        error_of(&with("voters", r#"["S6"]"#)),
         "scenario.voters[0]: \"S6\" is not a replica of this cluster: S1 to S5"
     );
 }
@@ -683,7 +683,7 @@ fn errors_describe_clusters_with_one_replica_or_no_clients() {
 
 #[test]
 fn actions_may_only_name_replicas_of_the_scenario() {
-    let said = complaint(r#"{"actions": [{"at_ms": 1, "do": "crash", "replica": "S3"}], "replicas": 2}"#);
+    let said = error_of(r#"{"actions": [{"at_ms": 1, "do": "crash", "replica": "S3"}], "replicas": 2}"#);
     assert_eq!(said, "scenario.actions[0].replica: \"S3\" is not a replica of this cluster: S1 to S2");
 }
 
@@ -718,6 +718,6 @@ fn invalid_captions_are_refused_with_their_place() {
         (&long, "captions[0].text: 281 characters are not allowed: at most 280"),
         (&many, "captions: 51 captions are not allowed: at most 50"),
     ] {
-        assert_eq!(complaint(&with("captions", captions)), format!("scenario.{said}"));
+        assert_eq!(error_of(&with("captions", captions)), format!("scenario.{said}"));
     }
 }

@@ -21,7 +21,7 @@ fn unmarked(text: &str) -> String {
 }
 
 /// The keys that the reader names when it finds one that it does not know.
-fn known_keys(complaint: &str) -> Vec<&str> {
-    let (_, keys) = complaint.split_once("; valid keys: ").expect(complaint);
+fn known_keys(error: &str) -> Vec<&str> {
+    let (_, keys) = error.split_once("; valid keys: ").expect(error);
     keys.split(", ").collect()
 }
