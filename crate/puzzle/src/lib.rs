@@ -63,9 +63,12 @@ const ASSUMPTIONS: &str = "This assumes the paper's Raft (Figure 2): no no-op en
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct PuzzleLimits {
-    least_replicas: usize,
-    most_replicas: usize,
-    most_entries: usize,
+    #[serde(rename = "least_replicas")]
+    min_replicas: usize,
+    #[serde(rename = "most_replicas")]
+    max_replicas: usize,
+    #[serde(rename = "most_entries")]
+    max_entries: usize,
     highest_term: u8,
     longest_name: usize,
     /// The newest version of the generator.
@@ -74,9 +77,9 @@ pub struct PuzzleLimits {
 }
 
 pub const LIMITS: PuzzleLimits = PuzzleLimits {
-    least_replicas: drawing::MIN_REPLICAS,
-    most_replicas: drawing::MAX_REPLICAS,
-    most_entries: drawing::MAX_ENTRIES,
+    min_replicas: drawing::MIN_REPLICAS,
+    max_replicas: drawing::MAX_REPLICAS,
+    max_entries: drawing::MAX_ENTRIES,
     highest_term: drawing::HIGHEST_TERM,
     longest_name: drawing::LONGEST_NAME,
     generator: generate::NEWEST_VERSION,

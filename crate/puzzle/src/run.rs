@@ -150,8 +150,8 @@ impl Writer {
             no_op: false,
             ..Settings::default()
         };
-        scenario.network.latency_least = LATENCY;
-        scenario.network.latency_most = LATENCY;
+        scenario.network.latency_min = LATENCY;
+        scenario.network.latency_max = LATENCY;
         let mut writer = Self {
             puzzle,
             run: Run::new(&scenario, ()),

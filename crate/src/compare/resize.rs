@@ -11,8 +11,8 @@ use super::variation::json_number;
 /// Sets the number of initial voters. Spares stay spares, and come last.
 pub fn set_voters(source: &mut Source, value: &Json, notes: &mut Vec<String>) -> Result<(), BadInput> {
     let spares = NodeSet::first(source.names.len() as u8).without(source.voters);
-    let most = u64::from(MAX_REPLICAS) - spares.len() as u64;
-    let count = Item::root(value, "vary").whole(1, most)? as u8;
+    let max = u64::from(MAX_REPLICAS) - spares.len() as u64;
+    let count = Item::root(value, "vary").whole(1, max)? as u8;
 
     let mut regions: Vec<(String, Json)> = pairs(source.file.get("regions")).to_vec();
     let voters_in =

@@ -89,11 +89,11 @@ fn read_value(key: &str, word: &str) -> Result<Json, BadInput> {
     let value = match (quantity, word.strip_suffix('%')) {
         (Quantity::Share, Some(percent)) => read_number(&format!("{}e-2", percent.trim())),
         (Quantity::TimeRange, _) => {
-            let (least, most) = bare.split_once(['-', '–']).unwrap_or((bare, bare));
-            let Some((least, most)) = read_number(least).zip(read_number(most)) else {
+            let (min, max) = bare.split_once(['-', '–']).unwrap_or((bare, bare));
+            let Some((min, max)) = read_number(min).zip(read_number(max)) else {
                 return Err(refuse(format!("{word} is not allowed: expected milliseconds, such as 150-300")));
             };
-            Some(Json::List(vec![least, most]))
+            Some(Json::List(vec![min, max]))
         }
         _ => read_number(bare),
     };

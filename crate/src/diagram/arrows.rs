@@ -144,12 +144,12 @@ impl Arrows {
         self.ended.push(arrow);
     }
 
-    /// The messages in flight at some point of a time range, unless there are more than `most`.
-    pub(super) fn between(&self, from: Micros, to: Micros, most: usize) -> Option<Vec<Arrow>> {
+    /// The messages in flight at some point of a time range, unless there are more than `max`.
+    pub(super) fn between(&self, from: Micros, to: Micros, max: usize) -> Option<Vec<Arrow>> {
         let mut found = Vec::new();
         let mut more = |arrow: &Arrow| {
             found.push(*arrow);
-            found.len() <= most
+            found.len() <= max
         };
         self.while_each(from, to, &mut more).then_some(found)
     }

@@ -65,7 +65,7 @@ pub struct Wanted {
     /// The end of the range, inclusive.
     pub to: Micros,
     /// How many arrows can be shown.
-    pub most_arrows: usize,
+    pub max_arrows: usize,
     /// The visible resolution, as a number of parts. Anything shorter than one part is merged with its
     /// neighbours.
     pub parts: u64,
@@ -93,9 +93,9 @@ impl Diagram {
     /// The content of a time range.
     #[must_use]
     pub fn window(&self, cluster: &Cluster, wanted: Wanted) -> Window {
-        let Wanted { from, to, most_arrows, parts } = wanted;
+        let Wanted { from, to, max_arrows, parts } = wanted;
         let least = to.0.saturating_sub(from.0) / parts.max(1);
-        let found = self.arrows.between(from, to, most_arrows);
+        let found = self.arrows.between(from, to, max_arrows);
         let cells = match found {
             Some(_) => None,
             None => Some(self.cells(from, to, least)),

@@ -154,10 +154,10 @@ pub(super) fn submission(
     let seed = seed_of(exercise, key, student);
     let text = write_submission(exercise, student, seed, &done, claim.as_deref(), trace.as_deref());
 
-    let most = LONGEST_SUBMISSION - RESERVED_BYTES;
-    if text.len() > most && !exercise.questions.list.is_empty() {
+    let max = LONGEST_SUBMISSION - RESERVED_BYTES;
+    if text.len() > max && !exercise.questions.list.is_empty() {
         return Err(refused(format!(
-            "the answers take {} bytes together: shorten them to {most}",
+            "the answers take {} bytes together: shorten them to {max}",
             text.len()
         )));
     }

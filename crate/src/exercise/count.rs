@@ -11,10 +11,10 @@ pub(super) type Parts = Vec<Vec<usize>>;
 /// Max choices tried for a list of actions. A person's actions need only a few.
 const MAX_CHOICES: usize = 2_000;
 
-/// The first action that exceeds the permits, and the permits that are used up by then. `most` is the limit
+/// The first action that exceeds the permits, and the permits that are used up by then. `limits` has the limit
 /// of each permit.
-pub(super) fn first_too_many(most: &[usize], actions: &[Parts]) -> Option<(usize, Vec<usize>)> {
-    let full_after = |count: usize| Search::new(most, &actions[..count]).full();
+pub(super) fn first_too_many(limits: &[usize], actions: &[Parts]) -> Option<(usize, Vec<usize>)> {
+    let full_after = |count: usize| Search::new(limits, &actions[..count]).full();
     let mut full = full_after(actions.len())?;
     // If a list fits, so does every prefix, so binary search finds the first action that does not.
     let (mut fit, mut too_many) = (0, actions.len());
@@ -44,7 +44,7 @@ pub(super) fn least(mut parts: Parts) -> Parts {
 type Counted<'a> = Vec<Vec<&'a [usize]>>;
 
 struct Search<'a> {
-    most: &'a [usize],
+    limits: &'a [usize],
     actions: &'a [Parts],
     choices: usize,
     /// The permits that were used up when the search first reached the last action.
@@ -52,16 +52,17 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    const fn new(most: &'a [usize], actions: &'a [Parts]) -> Self {
-        Self { most, actions, choices: MAX_CHOICES, full: None }
+    const fn new(limits: &'a [usize], actions: &'a [Parts]) -> Self {
+        Self { limits, actions, choices: MAX_CHOICES, full: None }
     }
 
     /// The used-up permits, if the actions cannot all be counted.
     fn full(mut self) -> Option<Vec<usize>> {
-        let counted: Counted<'a> = vec![Vec::new(); self.most.len()];
+        let counted: Counted<'a> = vec![Vec::new(); self.limits.len()];
         // If every part fits separately, no search is needed, however many parts there are.
         let mut each = counted.clone();
-        if self.actions.iter().flatten().all(|part| make_room(self.most, part, &mut each, &mut Vec::new())) {
+        if self.actions.iter().flatten().all(|part| make_room(self.limits, part, &mut each, &mut Vec::new()))
+        {
             return None;
         }
         let fits = self.fits(0, &[], counted);
@@ -110,7 +111,7 @@ impl<'a> Search<'a> {
     /// Counts a part of an action, if there is room for it.
     fn count(&mut self, nth: usize, part: &'a [usize], counted: &mut Counted<'a>) -> bool {
         let mut full = Vec::new();
-        let has_room = make_room(self.most, part, counted, &mut full);
+        let has_room = make_room(self.limits, part, counted, &mut full);
         if !has_room && nth + 1 == self.actions.len() {
             self.full.get_or_insert(full);
         }
@@ -121,7 +122,7 @@ impl<'a> Search<'a> {
 /// Counts a part towards a permit that covers it. If all those are used up, moves an already counted part to
 /// another permit, recursively. `full` lists the permits known to have no room.
 fn make_room<'a>(
-    most: &[usize],
+    limits: &[usize],
     part: &'a [usize],
     counted: &mut Counted<'a>,
     full: &mut Vec<usize>,
@@ -130,13 +131,13 @@ fn make_room<'a>(
         if full.contains(&permit) {
             continue;
         }
-        if counted[permit].len() < most[permit] {
+        if counted[permit].len() < limits[permit] {
             counted[permit].push(part);
             return true;
         }
         full.push(permit);
         for nth in 0..counted[permit].len() {
-            if make_room(most, counted[permit][nth], counted, full) {
+            if make_room(limits, counted[permit][nth], counted, full) {
                 counted[permit][nth] = part;
                 return true;
             }

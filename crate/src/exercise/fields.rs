@@ -15,20 +15,20 @@ pub(super) fn id(item: Item<'_>) -> Result<String, BadInput> {
 pub(super) fn list<'a, T>(
     object: &mut Object<'a>,
     key: &'static str,
-    most: usize,
+    max: usize,
     read: impl FnMut(Item<'a>) -> Result<T, BadInput>,
 ) -> Result<Vec<T>, BadInput> {
     let Some(item) = object.get(key) else { return Ok(Vec::new()) };
     let items = item.items()?;
-    if items.len() > most {
-        return Err(item.error(format!("{} items are not allowed: at most {most}", items.len())));
+    if items.len() > max {
+        return Err(item.error(format!("{} items are not allowed: at most {max}", items.len())));
     }
     items.map(read).collect()
 }
 
 /// Reads a non-empty text that is shown to students.
-pub(super) fn words(item: Item<'_>, most: usize) -> Result<String, BadInput> {
-    let text = prose(item, most)?;
+pub(super) fn words(item: Item<'_>, max: usize) -> Result<String, BadInput> {
+    let text = prose(item, max)?;
     if text.trim().is_empty() {
         Err(item.error("it must not be empty: students read it".into()))
     } else {

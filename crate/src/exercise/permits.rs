@@ -26,7 +26,7 @@ pub struct Permit {
     /// The action as scenarios name it.
     pub action: &'static str,
     /// How often it may be used. With `None`, only the budget limits it.
-    pub most: Option<usize>,
+    pub limit: Option<usize>,
     /// The replicas it may target. `None` means any.
     pub replicas: Option<Vec<NodeId>>,
 }
@@ -60,8 +60,8 @@ impl Permits {
     #[must_use]
     pub fn refuse(&self, actions: &[TimedAction], budget: Budget) -> Option<Refusal> {
         let parts: Vec<_> = actions.iter().map_while(|timed| self.parts(&timed.action)).collect();
-        let most: Vec<_> = self.0.iter().map(|permit| permit.most.unwrap_or(usize::MAX)).collect();
-        let too_many = first_too_many(&most, &parts);
+        let limits: Vec<_> = self.0.iter().map(|permit| permit.limit.unwrap_or(usize::MAX)).collect();
+        let too_many = first_too_many(&limits, &parts);
         for (index, TimedAction { at, action }) in actions.iter().enumerate() {
             let refusal = |how: &str, allowed: String, over_budget: bool| {
                 let wrong = format!("action {} ({} at {} ms) is {how}", index + 1, word(action), millis(*at));
@@ -106,20 +106,20 @@ impl Permits {
         if parts.iter().any(Vec::is_empty) {
             return None;
         }
-        parts.retain(|part| part.iter().all(|&index| self.0[index].most.is_some()));
+        parts.retain(|part| part.iter().all(|&index| self.0[index].limit.is_some()));
         Some(least(parts))
     }
 
     /// Describes how often an action is allowed, given the used-up permits.
     fn at_most(&self, action: &Action, full: &[usize]) -> String {
         let full = full.iter().map(|&index| &self.0[index]);
-        let most: usize = full.clone().filter_map(|permit| permit.most).sum();
+        let limit: usize = full.clone().filter_map(|permit| permit.limit).sum();
         let of = if full.clone().all(|permit| permit.replicas.is_some()) {
             format!(" of {}", named(full))
         } else {
             String::new()
         };
-        format!("{}{of} at most {most} time{}", word(action), if most == 1 { "" } else { "s" })
+        format!("{}{of} at most {limit} time{}", word(action), if limit == 1 { "" } else { "s" })
     }
 
     /// Describes what is allowed instead of an action that no permit covers.
@@ -229,8 +229,8 @@ mod tests {
         permits.refuse(&actions.iter().map(timed).collect::<Vec<_>>(), budget)
     }
 
-    fn permit(action: &'static str, most: Option<usize>, only_of: &[u8]) -> Permit {
-        Permit { action, most, replicas: Some(only_of.iter().map(|&number| NodeId(number - 1)).collect()) }
+    fn permit(action: &'static str, limit: Option<usize>, only_of: &[u8]) -> Permit {
+        Permit { action, limit, replicas: Some(only_of.iter().map(|&number| NodeId(number - 1)).collect()) }
     }
 
     #[test]
@@ -266,13 +266,13 @@ mod tests {
         assert!(may(permit("remove", Some(1), &[1, 4])));
         assert!(!may(permit("remove", None, &[4])), "S1 is not to be asked");
         assert!(!may(permit("remove", None, &[1])), "S4 is not to be removed");
-        assert!(may(Permit { action: "remove", most: None, replicas: None }));
+        assert!(may(Permit { action: "remove", limit: None, replicas: None }));
         assert!(!may(permit("transfer", None, &[1, 4])));
     }
 
     #[test]
     fn a_partition_equals_cutting_all_links_between_two_groups() {
-        let permits = Permits(vec![Permit { action: "partition", most: None, replicas: None }]);
+        let permits = Permits(vec![Permit { action: "partition", limit: None, replicas: None }]);
         let refused =
             |links: &str| refusal(&permits, &[format!(r#""do": "cut", "links": [{links}]"#)]).is_some();
         let [s1, s2] = [r#"["S1", "S3"], ["S3", "S1"]"#, r#"["S2", "S3"], ["S3", "S2"]"#];
@@ -382,9 +382,9 @@ mod tests {
                 let covers = |&index: &usize| permits[index].1.iter().any(|of| [one, other].contains(of));
                 (0..permits.len()).filter(covers).collect()
             };
-            let mut left: Vec<_> = permits.iter().map(|(most, _)| *most).collect();
+            let mut left: Vec<_> = permits.iter().map(|(limit, _)| *limit).collect();
             let fits = fit(&mut left, &links.iter().map(covering).collect::<Vec<_>>());
-            let permits = permits.iter().map(|(most, only_of)| permit("cut", Some(*most), only_of)).collect();
+            let permits = permits.iter().map(|(limit, only_of)| permit("cut", Some(*limit), only_of)).collect();
             let refused = refusal(&Permits(permits), &links.into_iter().map(cut).collect::<Vec<_>>());
             prop_assert_eq!(refused.is_none(), fits, "{:?}", refused);
         }
@@ -396,10 +396,10 @@ mod tests {
                 prop::sample::subsequence(vec![(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)], 1..7), 1..4,
             ),
         ) {
-            let mut left: Vec<_> = permits.iter().map(|(most, _)| *most).collect();
+            let mut left: Vec<_> = permits.iter().map(|(limit, _)| *limit).collect();
             let of: Vec<_> = permits.iter().map(|(_, only_of)| only_of.clone()).collect();
             let fits = cover(&mut left, &of, &cuts);
-            let permits = permits.iter().map(|(most, only_of)| permit("cut", Some(*most), only_of)).collect();
+            let permits = permits.iter().map(|(limit, only_of)| permit("cut", Some(*limit), only_of)).collect();
             let refused = refusal(&Permits(permits), &cuts.iter().map(|links| stroke(links)).collect::<Vec<_>>());
             prop_assert_eq!(refused.is_none(), fits, "{:?}", refused);
         }
@@ -417,7 +417,7 @@ mod tests {
     #[test]
     fn a_refusal_says_what_is_allowed_instead() {
         let crash = permit("crash", Some(1), &[1]);
-        let any_crash = Permit { replicas: None, most: Some(2), ..crash.clone() };
+        let any_crash = Permit { replicas: None, limit: Some(2), ..crash.clone() };
         let others =
             [permit("heal", None, &[3, 1]), permit("request", None, &[2]), permit("cut", Some(1), &[2])];
         let permits = Permits([any_crash, crash].into_iter().chain(others).collect());

@@ -16,8 +16,10 @@ use super::convert::{json, object, refusal, shown};
 pub struct ExploreChoices {
     /// For a Raft with all rules.
     usual: Bounds,
-    least: Bounds,
-    most: Bounds,
+    #[serde(rename = "least")]
+    min: Bounds,
+    #[serde(rename = "most")]
+    max: Bounds,
     presets: Vec<ExplorePreset>,
 }
 
@@ -32,9 +34,9 @@ pub struct ExplorePreset {
 #[wasm_bindgen]
 pub fn explore_choices() -> Result<Ts<ExploreChoices>, JsValue> {
     let preset = |&rule: &Rule| Some(ExplorePreset { rule: rule.name(), bounds: Bounds::preset(rule).ok()? });
-    let (least, most) = explore::Explorer::limits();
+    let (min, max) = explore::Explorer::limits();
     let presets = Rule::ALL.iter().filter_map(preset).collect();
-    shown(&ExploreChoices { usual: Bounds::default(), least, most, presets })
+    shown(&ExploreChoices { usual: Bounds::default(), min, max, presets })
 }
 
 /// An exploration in progress.

@@ -84,6 +84,6 @@ impl RunningFaultView {
     }
 }
 
-fn in_millis((least, most): (Micros, Micros)) -> (f64, f64) {
-    (least.0 as f64 / 1_000.0, most.0 as f64 / 1_000.0)
+fn in_millis((min, max): (Micros, Micros)) -> (f64, f64) {
+    (min.0 as f64 / 1_000.0, max.0 as f64 / 1_000.0)
 }

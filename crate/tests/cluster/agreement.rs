@@ -181,8 +181,8 @@ fn long_conflicting_logs_are_repaired_in_few_messages() {
         assert!(agreed, "seed {seed}: two seconds later the logs still differ");
         let (messages, took) = (trial.messages() - before, trial.cluster().now().0 - since.0);
         // Most messages are heartbeats and their answers, plus those of an election if there is one.
-        let most = 8 * (took / 50_000 + 1) + 60;
-        assert!(messages <= most, "seed {seed}: {messages} messages in {took} µs, at most {most}");
+        let max = 8 * (took / 50_000 + 1) + 60;
+        assert!(messages <= max, "seed {seed}: {messages} messages in {took} µs, at most {max}");
         trial.runs(500);
         trial.assert_agreement();
     }
@@ -243,7 +243,7 @@ fn each_byte_of_a_command_goes_to_each_follower_once() {
     };
     let mut scenario = Scenario { replicas: 5, script: (1..=10).map(asks).collect(), ..Scenario::default() };
     // If messages overtake each other, a follower refuses the early ones and they are resent.
-    scenario.network.latency_most = scenario.network.latency_least;
+    scenario.network.latency_max = scenario.network.latency_min;
     let mut run = Run::new(&scenario, Carried::default());
     run.run_until(Micros::from_millis(3_000));
     assert_eq!(run.cluster().transport().counters.ok, 10);

@@ -105,7 +105,7 @@ fn acknowledged_puts_survive_crashes_over_a_network_that_loses_and_duplicates() 
         let mut scenario = Scenario { clients: 1, seed, sync: Micros::from_millis(2), ..Scenario::default() };
         scenario.network.loss = 0.1;
         scenario.network.duplication = 0.1;
-        scenario.network.latency_least = Micros::from_millis(1);
+        scenario.network.latency_min = Micros::from_millis(1);
         let mut trial = Trial::new(&scenario);
         let mut acknowledged = Vec::new();
         for round in 0..10 {

@@ -66,8 +66,8 @@ fn run(text: &str, seed: u64) -> Run<Beside> {
     run
 }
 
-fn window(run: &Run<Beside>, from: u64, to: u64, most_arrows: usize, parts: u64) -> Window {
-    let wanted = Wanted { from: Micros(from), to: Micros(to), most_arrows, parts };
+fn window(run: &Run<Beside>, from: u64, to: u64, max_arrows: usize, parts: u64) -> Window {
+    let wanted = Wanted { from: Micros(from), to: Micros(to), max_arrows, parts };
     run.watcher.diagram.window(run.cluster(), wanted)
 }
 

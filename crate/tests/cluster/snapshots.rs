@@ -111,8 +111,8 @@ fn acknowledged_puts_survive_crashes_loss_and_reordering_with_snapshots_on() {
         let mut scenario = Scenario { seed, sync: Micros::from_millis(2), ..compacting(1 + seed % 5) };
         scenario.network.loss = 0.1;
         scenario.network.duplication = 0.1;
-        scenario.network.latency_least = Micros::from_millis(1);
-        scenario.network.latency_most = Micros::from_millis(40);
+        scenario.network.latency_min = Micros::from_millis(1);
+        scenario.network.latency_max = Micros::from_millis(40);
         let mut trial = Trial::new(&scenario);
         let mut acknowledged = Vec::new();
         for round in 0..10 {

@@ -54,7 +54,7 @@ fn an_adaptive_leader_resends_lost_messages_but_not_late_ones() {
             ..Settings::default()
         };
         let mut scenario = Scenario { raft, ..Scenario::default() };
-        (scenario.network.latency_least, scenario.network.latency_most) = (Micros(500), Micros(3_000));
+        (scenario.network.latency_min, scenario.network.latency_max) = (Micros(500), Micros(3_000));
         let mut trial = Trial::new(&scenario);
         trial.elects();
         messages_of(&mut trial, 10);

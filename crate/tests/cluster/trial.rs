@@ -42,9 +42,9 @@ impl Trial {
 
     /// Runs until a condition holds, for at most `millis`. Returns whether it does.
     pub(crate) fn runs_until(&mut self, millis: u64, holds: impl Fn(&Cluster) -> bool) -> bool {
-        let most = self.now.after(Micros::from_millis(millis));
-        let held = self.run.run_until_that(most, holds);
-        self.now = if held { self.now.max(self.run.cluster().now()) } else { most };
+        let max = self.now.after(Micros::from_millis(millis));
+        let held = self.run.run_until_that(max, holds);
+        self.now = if held { self.now.max(self.run.cluster().now()) } else { max };
         self.assert_unbroken();
         held
     }

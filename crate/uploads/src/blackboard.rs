@@ -21,8 +21,8 @@ pub fn read_all(names: &[&str]) -> Vec<Option<Upload>> {
     let is_in_title = |nth: &usize| {
         all.iter().all(|attempt| nth + 1 < attempt.words.len() && attempt.words[*nth] == all[0].words[*nth])
     };
-    let most_words = all.first().map_or(0, |attempt| attempt.words.len());
-    let title_length = 1 + (1..most_words).take_while(is_in_title).count();
+    let max_words = all.first().map_or(0, |attempt| attempt.words.len());
+    let title_length = 1 + (1..max_words).take_while(is_in_title).count();
 
     attempts.into_iter().map(|attempt| Some(attempt?.into_upload(title_length))).collect()
 }

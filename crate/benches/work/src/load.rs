@@ -77,9 +77,7 @@ impl Proposer {
     #[inline]
     fn allowed(&mut self, cluster: &Cluster) -> u64 {
         let allowed = match self.load {
-            Load::InFlight(most) | Load::Batches(most) => {
-                applied_by(cluster, self.leader) - self.before + most
-            }
+            Load::InFlight(max) | Load::Batches(max) => applied_by(cluster, self.leader) - self.before + max,
             Load::OneAtATime => self.proposed + u64::from(self.all_applied(cluster)),
         };
         allowed.min(self.puts)

@@ -10,8 +10,8 @@ fn main() {
     let [in_flight, puts, watcher] = arguments.as_slice() else { panic!("three arguments") };
     let load = match in_flight.parse().expect("a number") {
         0 => Load::OneAtATime,
-        most if watcher == "proposals" => Load::Batches(most),
-        most => Load::InFlight(most),
+        max if watcher == "proposals" => Load::Batches(max),
+        max => Load::InFlight(max),
     };
     let start = Instant::now();
     let puts = puts.parse().expect("a number");

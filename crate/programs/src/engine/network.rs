@@ -79,7 +79,7 @@ impl Network {
 
     /// Whether every datagram on a link that is not cut arrives in time.
     pub fn is_reliable(&self) -> bool {
-        self.loss == 0.0 && self.latency.is_none_or(|(_, most)| most <= self.hop)
+        self.loss == 0.0 && self.latency.is_none_or(|(_, max)| max <= self.hop)
     }
 
     pub fn tune(&mut self, change: &SettingsChange) {
@@ -165,9 +165,9 @@ impl Network {
     }
 
     fn arrival(&mut self, now: Micros) -> Micros {
-        let Some((least, most)) = self.latency else { return now.after(self.hop) };
-        let (least, most) = (least.0 as f64 / 1_000.0, most.0 as f64 / 1_000.0);
-        now.after(Micros((1_000.0 * (least + self.random.share() * (most - least))).ceil() as u64))
+        let Some((min, max)) = self.latency else { return now.after(self.hop) };
+        let (min, max) = (min.0 as f64 / 1_000.0, max.0 as f64 / 1_000.0);
+        now.after(Micros((1_000.0 * (min + self.random.share() * (max - min))).ceil() as u64))
     }
 
     /// # Errors

@@ -64,10 +64,10 @@ impl fmt::Display for Excess {
             Self::Outputs(count) => {
                 write!(out, "it produces too much output: {count} messages and lines at once")
             }
-            Self::Bytes(most) => {
-                write!(out, "it produces too much output: more than {} MB in one run", most / 1_000_000)
+            Self::Bytes(max) => {
+                write!(out, "it produces too much output: more than {} MB in one run", max / 1_000_000)
             }
-            Self::Steps(most) => write!(out, "it never goes idle: more than {most} steps in one run"),
+            Self::Steps(max) => write!(out, "it never goes idle: more than {max} steps in one run"),
             Self::Computing => out.write_str("it uses too much CPU time in one run"),
         }
     }

@@ -89,7 +89,7 @@ pub struct Symptom {
 pub struct Tester {
     /// "the lab's tests"
     pub name: &'static str,
-    pub most_loss: f64,
+    pub max_loss: f64,
     pub longest_delay: Micros,
     pub restarts: bool,
     /// Whether the tests make a partition with these sizes of groups.
@@ -120,9 +120,9 @@ impl Tester {
                         links.change_links(&sim::Action::Cut(cut.collect()), all);
                     }
                     Action::Scenario(sim::Action::Tune(change)) => {
-                        let is_slow = change.latency.is_some_and(|(_, most)| most > self.longest_delay);
+                        let is_slow = change.latency.is_some_and(|(_, max)| max > self.longest_delay);
                         found.extend(is_slow.then_some(Difference::Delay));
-                        found.extend((change.loss > Some(self.most_loss)).then_some(Difference::Loss));
+                        found.extend((change.loss > Some(self.max_loss)).then_some(Difference::Loss));
                         found.extend((change.duplication > Some(0.0)).then_some(Difference::Repetition));
                     }
                     Action::Scenario(sim::Action::Restart(_)) if !self.restarts => {

@@ -89,7 +89,7 @@ impl Fault {
         if change.loss > Some(0.0) {
             faults.push(Self::Loss);
         }
-        if change.latency.is_some_and(|(_, most)| most > SCHEDULE_HOP) {
+        if change.latency.is_some_and(|(_, max)| max > SCHEDULE_HOP) {
             faults.push(Self::Delay);
         }
         if change.duplication > Some(0.0) {

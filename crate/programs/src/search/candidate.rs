@@ -184,12 +184,12 @@ fn with_plain_crashes(best: &Candidate, _: Micros) -> Vec<Edit<Candidate>> {
 }
 
 fn with_fewer_puts(best: &Candidate, _: Micros) -> Vec<Edit<Candidate>> {
-    let fewer = |nth: usize, most: u32| {
+    let fewer = |nth: usize, max: u32| {
         change(move |less: &mut Candidate| {
             if let Action::Puts { count, .. } = &mut less.schedule.script[nth].action {
-                *count = most.min(*count);
+                *count = max.min(*count);
             }
         })
     };
-    (0..best.schedule.script.len()).flat_map(|nth| [1, 2, 4, 10, 20].map(|most| fewer(nth, most))).collect()
+    (0..best.schedule.script.len()).flat_map(|nth| [1, 2, 4, 10, 20].map(|max| fewer(nth, max))).collect()
 }

@@ -21,7 +21,7 @@ fn scenario(seed: u64) -> Scenario {
     let mut scenario = Scenario { replicas: replicas as u8, seed, ..Scenario::default() };
     scenario.raft.no_op = below(4) == 0;
     scenario.raft.max_batch = [1, 1, 2, 64][below(4) as usize];
-    scenario.network.latency_most = Micros::from_millis(10 + u64::from(below(50)));
+    scenario.network.latency_max = Micros::from_millis(10 + u64::from(below(50)));
     scenario.network.loss = f64::from(below(3)) / 10.0;
     scenario.network.duplication = 0.05;
     // Conflicts need leaders that are soon cut off. So each round starts an election, and then disturbs the candidate.
@@ -32,7 +32,7 @@ fn scenario(seed: u64) -> Scenario {
         scenario
             .script
             .extend([Action::HealAll, Action::TimeOut(candidate)].map(|action| TimedAction { at, action }));
-        at = at.after(Micros(2 * scenario.network.latency_most.0));
+        at = at.after(Micros(2 * scenario.network.latency_max.0));
         for _ in 0..6 {
             at = at.after(Micros::from_millis(below(20).into()));
             let other = NodeId(below(replicas) as u8);

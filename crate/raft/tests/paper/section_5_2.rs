@@ -335,8 +335,8 @@ fn timeouts(rig: &mut Rig, count: usize) -> Vec<u64> {
 fn election_timeouts_are_drawn_anew_and_from_the_whole_range() {
     for setup in [cluster_of(3), cluster_of(3).seed(9)] {
         let drawn = timeouts(&mut setup.follower(), 3_000);
-        let (least, most) = (drawn.iter().min().expect("drawn"), drawn.iter().max().expect("drawn"));
-        assert!(*least >= TIMEOUT_MIN.0 && *most <= TIMEOUT_MAX.0, "{least} to {most} µs");
+        let (min, max) = (drawn.iter().min().expect("drawn"), drawn.iter().max().expect("drawn"));
+        assert!(*min >= TIMEOUT_MIN.0 && *max <= TIMEOUT_MAX.0, "{min} to {max} µs");
         let mut tenths = [0; 10];
         for timeout in drawn {
             tenths[((timeout - TIMEOUT_MIN.0) / 15_001) as usize] += 1;

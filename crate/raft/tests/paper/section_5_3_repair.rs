@@ -121,10 +121,10 @@ proptest! {
         let (leader, follower) = logs;
         let shared = leader.iter().zip(&follower).take_while(|(mine, theirs)| mine == theirs).count();
         let terms = |log: &[u64]| log[shared..].iter().collect::<BTreeSet<_>>().len();
-        let most = terms(&leader).min(terms(&follower) + 1);
+        let max = terms(&leader).min(terms(&follower) + 1);
 
         let repair = repair(&leader, &follower, 40);
-        prop_assert!(repair.refusals <= most, "{} refusals, {most} terms", repair.refusals);
+        prop_assert!(repair.refusals <= max, "{} refusals, {max} terms", repair.refusals);
         let alike = leader.len().min(repair.log.len());
         prop_assert_eq!(&repair.log[..alike], &leader[..alike]);
         prop_assert!(repair.log.len() >= leader.len());

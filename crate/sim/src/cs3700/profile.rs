@@ -59,7 +59,7 @@ impl Profile {
         }
 
         let own_latency = json.get("network").is_some_and(|network| network.get("latency_ms").is_some());
-        let latency = (scenario.network.latency_least, scenario.network.latency_most);
+        let latency = (scenario.network.latency_min, scenario.network.latency_max);
         Ok(Self { latency: own_latency.then_some(latency), ..Self::of(scenario) })
     }
 
@@ -72,9 +72,9 @@ impl Profile {
     pub fn apply(&self, test: &mut Scenario) {
         let Self { raft, rules, sync, sync_of, sync_blocks, client_settings, latency } = self.clone();
         let sync_of = sync_of.into_iter().filter(|&(id, _)| id.0 < test.replicas).collect();
-        if let Some((least, most)) = latency {
-            test.network.latency_least = least;
-            test.network.latency_most = most;
+        if let Some((min, max)) = latency {
+            test.network.latency_min = min;
+            test.network.latency_max = max;
         }
         *test = Scenario { raft, rules, sync, sync_of, sync_blocks, client_settings, ..std::mem::take(test) };
     }
@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn hop_latency_is_the_graders_unless_the_profile_sets_it() {
         let tuned = with(r#"{"network": {"latency_ms": [1, 2], "loss": 0.5}}"#).network;
-        assert_eq!((tuned.latency_least, tuned.latency_most), (Micros(1_000), Micros(2_000)));
+        assert_eq!((tuned.latency_min, tuned.latency_max), (Micros(1_000), Micros(2_000)));
         assert_eq!(tuned.loss, 0.25);
     }
 

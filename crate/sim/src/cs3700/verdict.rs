@@ -177,8 +177,8 @@ impl Judge<'_> {
             let mut requests = self.counters.requests();
             let first = requests.find(|request| request.get == get && request.answer.is_none());
             let at = first.map(|request| request.asked);
-            let most = most(share, generated);
-            let mut text = format!("{unanswered} of {generated} {name} went unanswered: {most} are allowed");
+            let limit = limit_text(share, generated);
+            let mut text = format!("{unanswered} of {generated} {name} went unanswered: {limit} are allowed");
             if !get && unanswered > generated {
                 text.push_str(" (the total leaves out puts that were sent in place of a get)");
             }
@@ -196,9 +196,9 @@ impl Judge<'_> {
                 .filter(|&&(_, error)| error == CountedError::NoKeyToGet)
                 .nth(allowed as usize)
                 .map(|&(at, _)| at);
-            let most = most(share, generated);
+            let limit = limit_text(share, generated);
             self.reason(
-                format!("failed_to_generate_get is {failed} of {generated} gets: {most} are allowed"),
+                format!("failed_to_generate_get is {failed} of {generated} gets: {limit} are allowed"),
                 one_too_many,
             );
         }
@@ -215,9 +215,9 @@ impl Judge<'_> {
     }
 }
 
-fn most(share: f64, of: u64) -> String {
-    let most = share * of as f64;
-    format!("at most {}, {} of them,", plain((most * 1e6).round() / 1e6), plain(share))
+fn limit_text(share: f64, of: u64) -> String {
+    let limit = share * of as f64;
+    format!("at most {}, {} of them,", plain((limit * 1e6).round() / 1e6), plain(share))
 }
 
 #[cfg(test)]

@@ -233,6 +233,6 @@ pub(super) fn write_link(link: &LinkSettings, record: &mut Record) {
     }
 }
 
-pub(super) fn range((least, most): (Micros, Micros)) -> String {
-    list(&[millis(least), millis(most)])
+pub(super) fn range((min, max): (Micros, Micros)) -> String {
+    list(&[millis(min), millis(max)])
 }

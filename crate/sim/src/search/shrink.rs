@@ -223,7 +223,7 @@ mod tests {
         let tried = std::cell::RefCell::new(Vec::new());
         let fails = |times: &Vec<u64>| {
             tried.borrow_mut().push(times.clone());
-            let has = |least, most| times.iter().any(|at| (least..=most).contains(at));
+            let has = |min, max| times.iter().any(|at| (min..=max).contains(at));
             (has(150, 250) && has(731, 749)).then_some(Micros(800))
         };
         let all: Vec<u64> = (1..30).map(|nth| nth * 37 + 1).collect();

@@ -64,8 +64,8 @@ impl AnswerKeys {
         let is_usable = match question.kind {
             AskKind::Choice => {
                 let ids = key.choices.as_deref()?;
-                let most = if question.several { question.choices.len() } else { 1 };
-                (1..=most).contains(&ids.len()) && ids.iter().all(|id| question.offers(id))
+                let max = if question.several { question.choices.len() } else { 1 };
+                (1..=max).contains(&ids.len()) && ids.iter().all(|id| question.offers(id))
             }
             AskKind::Number => key.value.is_some() && key.tolerance.is_none_or(|tolerance| tolerance >= 0.0),
             AskKind::Written => false,

@@ -19,17 +19,17 @@ pub fn timing_warnings(cluster: &Cluster) -> Vec<String> {
 /// The shortest and the longest time that something takes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Span {
-    pub least: Micros,
-    pub most: Micros,
+    pub min: Micros,
+    pub max: Micros,
 }
 
 impl Span {
     pub(crate) const fn mean(self) -> Micros {
-        Micros(self.least.0.midpoint(self.most.0))
+        Micros(self.min.0.midpoint(self.max.0))
     }
 
     const fn plus(self, time: Micros) -> Self {
-        Self { least: self.least.after(time), most: self.most.after(time) }
+        Self { min: self.min.after(time), max: self.max.after(time) }
     }
 }
 
@@ -46,13 +46,13 @@ impl Timing<'_> {
     }
 
     pub(crate) fn timeout(self, id: NodeId) -> Span {
-        let (least, most) = self.cluster.election_timeout_of(id, Micros::NEVER);
-        Span { least, most }
+        let (min, max) = self.cluster.election_timeout_of(id, Micros::NEVER);
+        Span { min, max }
     }
 
     fn round_trip(self, one: Address, other: Address) -> Span {
-        let (least, most) = self.cluster.latency_between(one, other, Micros::NEVER);
-        Span { least: least.after(least), most: most.after(most) }
+        let (min, max) = self.cluster.latency_between(one, other, Micros::NEVER);
+        Span { min: min.after(min), max: max.after(max) }
     }
 
     /// How long a replica waits until a majority has written something to disk and replied. `None` if it needs nobody
@@ -61,10 +61,10 @@ impl Timing<'_> {
         let reply = |other: NodeId| {
             self.round_trip(id.into(), other.into()).plus(self.cluster.replica_config().sync_at(other))
         };
-        let least = self.for_majority(id, &|other| reply(other).least.0)?;
-        let most = self.for_majority(id, &|other| reply(other).most.0)?;
+        let min = self.for_majority(id, &|other| reply(other).min.0)?;
+        let max = self.for_majority(id, &|other| reply(other).max.0)?;
 
-        Some(Span { least: Micros(least), most: Micros(most) })
+        Some(Span { min: Micros(min), max: Micros(max) })
     }
 
     /// The highest cost in the cheapest majority around a replica.
@@ -89,12 +89,12 @@ impl Timing<'_> {
     pub(crate) fn are_heartbeats_rare(self) -> bool {
         let heartbeat = self.cluster.replica_config().settings.heartbeat;
         let voters = self.voters();
-        voters.len() > 1 && voters.iter().any(|id| self.timeout(id).least <= heartbeat)
+        voters.len() > 1 && voters.iter().any(|id| self.timeout(id).min <= heartbeat)
     }
 
     /// Followers time out between two heartbeats.
     pub(crate) fn slow_heartbeat(self) -> Option<String> {
-        let timeout = self.voters().iter().map(|id| self.timeout(id).least).min()?;
+        let timeout = self.voters().iter().map(|id| self.timeout(id).min).min()?;
         if !self.are_heartbeats_rare() {
             return None;
         }
@@ -168,25 +168,25 @@ impl ElectionTiming {
             && replica_config.rules.on(Rule::PersistBeforeReply);
         // A slow clock or a blocking disk can stretch a timeout.
         let may_stretch = replica_config.sync_blocks || !cluster.incidents().is_empty();
-        if is_strict && !may_stretch && tries.iter().all(|(trip, timeout)| trip.least > timeout.most) {
+        if is_strict && !may_stretch && tries.iter().all(|(trip, timeout)| trip.min > timeout.max) {
             return Some(Self::Hopeless { trip, timeout });
         }
-        if tries.iter().all(|(trip, timeout)| trip.mean() >= timeout.least) {
+        if tries.iter().all(|(trip, timeout)| trip.mean() >= timeout.min) {
             return Some(Self::SlowVotes { trip, timeout });
         }
 
-        let least = tries.iter().map(|(_, timeout)| timeout.least).min()?;
-        let most = tries.iter().map(|(_, timeout)| timeout.most).max()?;
+        let min = tries.iter().map(|(_, timeout)| timeout.min).min()?;
+        let max = tries.iter().map(|(_, timeout)| timeout.max).max()?;
         // Without random timeouts, a wider range is no remedy.
-        (least.after(one_way) > most && replica_config.rules.on(Rule::RandomizedTimeouts))
-            .then_some(Self::SplitVotes { timeouts: Span { least, most }, one_way })
+        (min.after(one_way) > max && replica_config.rules.on(Rule::RandomizedTimeouts))
+            .then_some(Self::SplitVotes { timeouts: Span { min, max }, one_way })
     }
 
     /// The shortest election timeout that ends this trouble.
     pub(crate) fn least_timeout(self) -> Micros {
         usable_timeout(match self {
-            Self::Hopeless { trip, .. } | Self::SlowVotes { trip, .. } => Micros(3 * trip.most.0),
-            Self::SplitVotes { timeouts, one_way } => timeouts.least.max(Micros(6 * one_way.0)),
+            Self::Hopeless { trip, .. } | Self::SlowVotes { trip, .. } => Micros(3 * trip.max.0),
+            Self::SplitVotes { timeouts, one_way } => timeouts.min.max(Micros(6 * one_way.0)),
         })
     }
 
@@ -199,19 +199,19 @@ impl ElectionTiming {
         match self {
             Self::Hopeless { trip, timeout } => format!(
                 "Nobody can win an election: a round trip to a majority{writes} takes at least {}, and a candidate gives up after at most {}. {}",
-                ms(trip.least),
-                ms(timeout.most),
+                ms(trip.min),
+                ms(timeout.max),
                 set_timeout(self.least_timeout())
             ),
             Self::SlowVotes { trip, timeout } => format!(
                 "Elections can fail again and again: a round trip to a majority{writes} takes about {}, and a candidate may give up after {}. {}",
                 ms(trip.mean()),
-                ms(timeout.least),
+                ms(timeout.min),
                 set_timeout(self.least_timeout())
             ),
             Self::SplitVotes { timeouts, one_way } => format!(
                 "Votes can split again and again: election timeouts differ by at most {}, and a request for a vote takes about {} one way (§5.2). {}",
-                ms(Micros(timeouts.most.0 - timeouts.least.0)),
+                ms(Micros(timeouts.max.0 - timeouts.min.0)),
                 ms(one_way),
                 set_timeout(self.least_timeout())
             ),

@@ -496,7 +496,7 @@ impl Scene<'_> {
         let trip_among = |replicas| Timing { cluster, replicas }.majority_trip(id);
         let Some(trip) = trip_among(reached) else { return waited(&format!("{id} had yet to commit it")) };
 
-        if self.now > self.since.after(trip.most) {
+        if self.now > self.since.after(trip.max) {
             let overdue = |why: &str| Stay { round_trip: Some(RoundTrip::Overdue), ..waited(why) };
 
             if let Some(lost) = self.last_loss(id, reached) {

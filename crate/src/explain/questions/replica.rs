@@ -124,8 +124,8 @@ fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
     let random = case.rules().on(Rule::RandomizedTimeouts);
     let drawn = if random {
         // A running timer keeps the timeout that was drawn under the old settings.
-        let (least, most) = case.cluster.election_timeout_of(id, set);
-        format!(" and drawn from {least} to {most} ms")
+        let (min, max) = case.cluster.election_timeout_of(id, set);
+        format!(" and drawn from {min} to {max} ms")
     } else {
         String::new()
     };

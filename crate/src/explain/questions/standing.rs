@@ -382,9 +382,9 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
         .since(case.moment(begun));
     }
     let heartbeat = case.cluster.replica_config_at(case.at(end)).settings.heartbeat;
-    let (_, most) = case.cluster.latency_between(leader.into(), id.into(), case.at(end));
+    let (_, max) = case.cluster.latency_between(leader.into(), id.into(), case.at(end));
     Reason::of(format!(
-        "{leader} was the leader, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."
+        "{leader} was the leader, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {max} ms."
     ))
     .since(case.moment(begun))
 }

@@ -94,7 +94,7 @@ pub(crate) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
 
     let loses = |id| case.cluster.loss_between(leader.id().into(), id, Micros::NEVER) > 0.0;
     let is_lossy = timing.replicas.iter().any(|id| loses(id.into()));
-    let reorders = trip.least < trip.most && !case.cluster.transport().network.keeps_order();
+    let reorders = trip.min < trip.max && !case.cluster.transport().network.keeps_order();
 
     // Repairing a log after a fault takes a few rejections for each follower.
     let (keep_order, end_loss) = ("make links keep order (network.ordered)", Part::EndLoss.words());

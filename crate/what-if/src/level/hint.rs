@@ -63,8 +63,8 @@ impl Level {
 
     /// Of the shortest ways, this prefers one that the rules of later chapters allow too. Otherwise a hint could
     /// suggest a vote that Raft denies, for a reason that the level doesn't mention.
-    fn best_way(&self, start: &Position, most_moves: usize) -> Option<Vec<Move>> {
-        let shortest = self.shortest_way(start, most_moves)?;
+    fn best_way(&self, start: &Position, max_moves: usize) -> Option<Vec<Move>> {
+        let shortest = self.shortest_way(start, max_moves)?;
         if self.challenge.untaught.is_empty() {
             return Some(shortest);
         }
@@ -85,12 +85,12 @@ impl Level {
     }
 
     /// It gives up only between two depths. So if it finds a way, it also finds one after that way's first move.
-    pub(super) fn shortest_way(&self, start: &Position, most_moves: usize) -> Option<Vec<Move>> {
+    pub(super) fn shortest_way(&self, start: &Position, max_moves: usize) -> Option<Vec<Move>> {
         let limit = if start.service.is_some() { SERVICE_POSITIONS } else { MODEL_POSITIONS };
         let mut seen = BTreeSet::from([fingerprint(start)]);
         let mut frontier = vec![(start.clone(), Vec::new())];
 
-        for _ in 0..most_moves {
+        for _ in 0..max_moves {
             for (position, way) in std::mem::take(&mut frontier) {
                 let mut trial = position.clone();
 

@@ -124,16 +124,16 @@ impl Handler<'_> {
 /// "RequestVote RPC" and "AppendEntries RPC".
 impl Handler<'_> {
     /// Choice: a leader may send fewer entries than the follower lacks.
-    pub fn request(&mut self, to: usize, most_entries: Option<u8>) -> Result<Rpc, Impossible> {
+    pub fn request(&mut self, to: usize, max_entries: Option<u8>) -> Result<Rpc, Impossible> {
         let (from, last_index) = (self.me, self.own().log.last_index());
         let (name, log_index, count) = match self.own().role {
             Follower => return Err(Impossible::IsFollower(from)),
             Candidate => (RequestVote, last_index, 0),
             Leader => {
                 let previous = (self.own().next_index[to] - 1).clamp(0, last_index);
-                let most = (last_index - previous).min(most_entries.map_or(LONGEST_LOG, i32::from));
+                let max = (last_index - previous).min(max_entries.map_or(LONGEST_LOG, i32::from));
                 self.read_progress(to);
-                (AppendEntries, previous, self.number_within(Line::SendMost, 0, most))
+                (AppendEntries, previous, self.number_within(Line::SendMost, 0, max))
             }
         };
         let own = self.own();

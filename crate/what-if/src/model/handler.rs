@@ -105,7 +105,7 @@ impl<'a> Handler<'a> {
         self.number_within(line, 0, HIGHEST_VALUE)
     }
 
-    pub fn number_within(&mut self, line: Line, least: i32, most: i32) -> i32 {
+    pub fn number_within(&mut self, line: Line, min: i32, max: i32) -> i32 {
         let (own, values) = (&self.cluster.replicas[self.me], &mut self.values);
         values.set(Variable::Size, self.cluster.size as i32);
         values.set(Variable::Me, id(self.me));
@@ -118,10 +118,10 @@ impl<'a> Handler<'a> {
 
         let rule = self.rules.get(line);
         let log = |index| own.log.term(index);
-        let raft = rule.raft.value(values, &log).max(least).min(most);
+        let raft = rule.raft.value(values, &log).max(min).min(max);
         let value = match &rule.changed {
             Some((changed, _)) => {
-                let value = changed.value(values, &log).max(least).min(most);
+                let value = changed.value(values, &log).max(min).min(max);
                 rule.coverage.record(values, &log, value != raft);
                 value
             }

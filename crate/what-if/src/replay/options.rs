@@ -43,8 +43,8 @@ pub fn options(rules: &Rules, cluster: &Cluster) -> Vec<WhatIfOption> {
                     slot: free_slot.filter(|_| fate.holds()),
                 });
             }
-            for most in 0..whole.entries.last_index() as u8 {
-                moves.push(Send { from: replica, to, fate: Fate::Deliver, entries: Some(most), slot: None });
+            for max in 0..whole.entries.last_index() as u8 {
+                moves.push(Send { from: replica, to, fate: Fate::Deliver, entries: Some(max), slot: None });
             }
         }
         moves.extend([Restart { replica }, Crash { replica }]);

@@ -101,7 +101,7 @@ impl LossSearch {
 /// A coarse summary of what is unusual in a state. It only steers the search, and judges nothing.
 fn features(cluster: &Cluster) -> u64 {
     let applied = cluster.applied.last_index();
-    let (mut leaders, mut most_conflicts) = (0, 0);
+    let (mut leaders, mut max_conflicts) = (0, 0);
     let (mut winner_lacks_applied, mut match_too_high, mut commit_past_log) = (false, false, false);
     let mut leaders_share_term = false;
     for (me, own) in cluster.all().iter().enumerate() {
@@ -117,7 +117,7 @@ fn features(cluster: &Cluster) -> u64 {
             }
         }
         if 2 * voters > cluster.size {
-            most_conflicts = most_conflicts.max(conflicts);
+            max_conflicts = max_conflicts.max(conflicts);
             winner_lacks_applied |= own.log.shared_with(&cluster.applied) < applied;
         }
         leaders += u64::from(own.role == Role::Leader);
@@ -143,5 +143,5 @@ fn features(cluster: &Cluster) -> u64 {
         held_past_applied,
         held_past_log,
     ];
-    flags.iter().fold(most_conflicts * 3 + leaders.min(2), |key, &flag| key * 2 + u64::from(flag))
+    flags.iter().fold(max_conflicts * 3 + leaders.min(2), |key, &flag| key * 2 + u64::from(flag))
 }

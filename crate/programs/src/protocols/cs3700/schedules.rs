@@ -205,8 +205,8 @@ impl Draw {
         kinds.retain(|kind| self.random.share() < chance(*kind) && allowed.contains(kind));
         for kind in kinds {
             let lasts = matches!(kind, FaultKind::Loss | FaultKind::Repetition | FaultKind::Delay);
-            let most = if kind == FaultKind::Crashes { 2 } else { 6 };
-            for _ in 0..if lasts { 1 } else { 1 + self.random.below(most) } {
+            let max = if kind == FaultKind::Crashes { 2 } else { 6 };
+            for _ in 0..if lasts { 1 } else { 1 + self.random.below(max) } {
                 let spread = if lasts { self.random.pick(&[1, 3_000]) } else { FAULTS_END_MS - START_MS };
                 let ms = START_MS + self.random.below(spread);
                 self.fault(kind, ms);

@@ -9,7 +9,7 @@ use crate::schedules::schedule::SCHEDULE_HOP;
 /// The tests split the cluster into two sides, and never delay a datagram.
 pub const TESTER: Tester = Tester {
     name: "the course's tests",
-    most_loss: 0.3,
+    max_loss: 0.3,
     longest_delay: SCHEDULE_HOP,
     restarts: false,
     makes_partition: |sizes| sizes.len() <= 2,

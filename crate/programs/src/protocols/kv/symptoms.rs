@@ -9,7 +9,7 @@ use crate::schedules::in_tests::{Symptom, Tester};
 /// The tests split the servers into two groups.
 pub const TESTER: Tester = Tester {
     name: "the lab's tests",
-    most_loss: 0.1,
+    max_loss: 0.1,
     longest_delay: Micros(27_000),
     restarts: true,
     makes_partition: |sizes| sizes.len() <= 2,

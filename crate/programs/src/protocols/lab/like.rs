@@ -121,8 +121,8 @@ impl Test {
             let mut peers = Vec::from_iter(all.iter());
             peers.sort_by_cached_key(|_| random.bits());
             // Now and then no majority is left.
-            let most = usize::from(self.peers / 2);
-            peers.truncate(random.pick(&[0, 1, most, most, most, most + 1]));
+            let max = usize::from(self.peers / 2);
+            peers.truncate(random.pick(&[0, 1, max, max, max, max + 1]));
             if self.group.restarts && random.below(2) == 0 {
                 let back = ms + random.pick(&[10, 10, 200, 1_200]);
                 peers.iter().for_each(|&id| add(ms, sim::Action::Crash(id)));

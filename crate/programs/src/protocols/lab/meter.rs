@@ -176,8 +176,8 @@ impl Meter {
                 return Progress::Waiting;
             }
             (Step::Reorder, _) => self.reorders = Some(self.seed),
-            (&Step::AtMostCalls(most), _) => {
-                return self.evidence.of_calls(most).map_or(Progress::Done, Progress::Over);
+            (&Step::AtMostCalls(max), _) => {
+                return self.evidence.of_calls(max).map_or(Progress::Done, Progress::Over);
             }
             (Step::AskSize, _) if !self.evidence.has_size() => {
                 let ask = |&id| Notice::new(id, r#"{"wire":"size"}"#.into());

@@ -126,12 +126,12 @@ impl Draw {
     }
 
     fn network(&mut self) {
-        let (loss, most) = (self.random.pick(&[0.0, 0.1, 0.25]), self.random.pick(&[0, 27, 27, 100, 250]));
+        let (loss, max) = (self.random.pick(&[0.0, 0.1, 0.25]), self.random.pick(&[0, 27, 27, 100, 250]));
         if loss > 0.0 {
             self.add(0, sim::Action::Tune(SettingsChange { loss: Some(loss), ..SettingsChange::default() }));
         }
-        if most > 0 {
-            let latency = Some((Micros::from_millis(1), Micros::from_millis(most)));
+        if max > 0 {
+            let latency = Some((Micros::from_millis(1), Micros::from_millis(max)));
             self.add(0, sim::Action::Tune(SettingsChange { latency, ..SettingsChange::default() }));
         }
         if self.random.below(4) == 0 {

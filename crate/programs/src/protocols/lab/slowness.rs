@@ -106,10 +106,10 @@ impl Evidence {
         }
     }
 
-    pub fn of_calls(&self, most: u32) -> Option<Slowness> {
+    pub fn of_calls(&self, max: u32) -> Option<Slowness> {
         let total = self.calls.values().map(|(count, _)| count).sum();
         let (method, (count, line)) = self.calls.iter().max_by_key(|(_, (count, _))| count)?;
-        (total > most).then(|| Slowness::Calls {
+        (total > max).then(|| Slowness::Calls {
             total,
             method: method.clone(),
             count: *count,

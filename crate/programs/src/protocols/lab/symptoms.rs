@@ -12,7 +12,7 @@ use super::profile::Part;
 /// The tests only disconnect single peers, so at most one group can talk.
 pub const TESTER: Tester = Tester {
     name: "the lab's tests",
-    most_loss: 0.1,
+    max_loss: 0.1,
     longest_delay: Micros(27_000),
     restarts: true,
     makes_partition: |sizes| sizes.iter().filter(|&&size| size > 1).count() <= 1,

@@ -144,8 +144,8 @@ impl Draw {
     fn network(&mut self, reorders: bool) {
         let loss = Some(self.random.pick(&[0.0, 0.0, 0.03, 0.1, 0.3])).filter(|&loss| loss > 0.0);
         // With one latency for all, no message overtakes another.
-        let most = Micros::from_millis(self.random.pick(&[0, 2, 20, 50, if reorders { 150 } else { 0 }]));
-        let latency = (most > Micros::ZERO).then_some((if reorders { Micros(1_000) } else { most }, most));
+        let max = Micros::from_millis(self.random.pick(&[0, 2, 20, 50, if reorders { 150 } else { 0 }]));
+        let latency = (max > Micros::ZERO).then_some((if reorders { Micros(1_000) } else { max }, max));
         let duplication = Some(self.random.pick(&[0.0, 0.0, 0.1])).filter(|&share| reorders && share > 0.0);
         let plain = SettingsChange::default;
         for change in [

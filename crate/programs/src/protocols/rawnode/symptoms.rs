@@ -6,7 +6,7 @@ use crate::schedules::schedule::SCHEDULE_HOP;
 /// Their filters split the stores into two groups, or drop a tenth of the messages. None delays a message.
 pub const TESTER: Tester = Tester {
     name: "TinyKV's tests",
-    most_loss: 0.1,
+    max_loss: 0.1,
     longest_delay: SCHEDULE_HOP,
     restarts: true,
     makes_partition: |sizes| sizes.len() <= 2,

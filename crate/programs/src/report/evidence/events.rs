@@ -51,8 +51,8 @@ pub enum EventKind {
 /// An event with its position in the journal.
 type Placed = (usize, EventKind, String);
 
-fn last<T>(most: usize, mut all: Vec<T>) -> Vec<T> {
-    all.split_off(all.len().saturating_sub(most))
+fn last<T>(max: usize, mut all: Vec<T>) -> Vec<T> {
+    all.split_off(all.len().saturating_sub(max))
 }
 
 /// The positions in the journal that matter for one bug.

@@ -11,12 +11,8 @@ const LONGEST_TEXT: usize = 24;
 const LONGEST_MESSAGE: usize = 400;
 const MAX_ENTRIES: usize = 6;
 
-pub fn cut(text: &str, most: usize) -> String {
-    if text.chars().count() > most {
-        text.chars().take(most - 1).chain(['…']).collect()
-    } else {
-        text.into()
-    }
+pub fn cut(text: &str, max: usize) -> String {
+    if text.chars().count() > max { text.chars().take(max - 1).chain(['…']).collect() } else { text.into() }
 }
 
 /// `AppendEntries{Term: 3, Entries: []}`
@@ -34,9 +30,9 @@ fn value(json: &Json, depth: usize) -> String {
         Json::Text(text) => format!("\"{}\"", cut(text, LONGEST_TEXT)),
         Json::List(_) | Json::Object(_) if depth > 3 => "…".into(),
         Json::List(items) => {
-            let most = if matches!(items.first(), Some(Json::List(_) | Json::Object(_))) { 2 } else { 5 };
-            let more = (items.len() > most).then(|| format!("… {} in all", items.len()));
-            let shown = items.iter().take(most).map(|item| value(item, depth + 1)).chain(more);
+            let max = if matches!(items.first(), Some(Json::List(_) | Json::Object(_))) { 2 } else { 5 };
+            let more = (items.len() > max).then(|| format!("… {} in all", items.len()));
+            let shown = items.iter().take(max).map(|item| value(item, depth + 1)).chain(more);
             format!("[{}]", Vec::from_iter(shown).join(", "))
         }
         Json::Object(fields) => {

@@ -54,7 +54,7 @@ pub(super) struct KeyCheck<'a> {
     /// Set while the longest run of answers that has an order is being searched for.
     between: Option<Between>,
     /// The furthest aim of this check.
-    most: Aim,
+    furthest_aim: Aim,
     /// Whether all misplaced operations are known.
     is_over: bool,
     steps: Steps,
@@ -114,7 +114,7 @@ impl<'a> KeyCheck<'a> {
             timeline: None,
             attempt: Attempt::None,
             between: None,
-            most: Aim::All,
+            furthest_aim: Aim::All,
             is_over: false,
             steps: Steps::default(),
             lack: Lack::Steps,
@@ -126,7 +126,7 @@ impl<'a> KeyCheck<'a> {
 
     /// Limits the check to its verdict.
     pub(super) const fn for_verdict(mut self) -> Self {
-        self.most = Aim::HistoryVerdict;
+        self.furthest_aim = Aim::HistoryVerdict;
         self
     }
 
@@ -136,7 +136,7 @@ impl<'a> KeyCheck<'a> {
     }
 
     pub(super) fn has_come_to(&self, aim: Aim) -> bool {
-        match (self.report.verdict, aim.min(self.most)) {
+        match (self.report.verdict, aim.min(self.furthest_aim)) {
             (HistoryVerdict::Unknown, _) => false,
             (HistoryVerdict::Linearizable, _) | (HistoryVerdict::NotLinearizable, Aim::HistoryVerdict) => {
                 true

@@ -28,10 +28,10 @@ impl AddressBook {
             }
             addresses.push(address);
         }
-        let most = usize::from(NodeSet::CAPACITY) - 1;
-        if addresses.len() - 1 > most {
+        let max = usize::from(NodeSet::CAPACITY) - 1;
+        if addresses.len() - 1 > max {
             let count = addresses.len() - 1;
-            return Err(peers.error(format!("{count} peers are not allowed: at most {most}")));
+            return Err(peers.error(format!("{count} peers are not allowed: at most {max}")));
         }
         addresses.sort_unstable();
         let index = addresses.iter().take_while(|&&address| address < me).count();

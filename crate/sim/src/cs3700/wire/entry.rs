@@ -30,19 +30,19 @@ pub fn write(entry: &Entry, book: &AddressBook) -> Json {
     fields.close()
 }
 
-/// Reads entries whose terms are between `least` and `most` and never decrease.
+/// Reads entries whose terms are between `min` and `max` and never decrease.
 pub fn read_all<'a>(
     items: impl Iterator<Item = Item<'a>>,
-    (mut least, most): (Term, Term),
+    (mut min, max): (Term, Term),
     book: &AddressBook,
 ) -> Result<Entries, BadInput> {
     let mut entries = Vec::new();
     for item in items {
         let mut object = item.object()?;
-        let term = Term(object.need("term")?.whole(least.0.max(1), most.0)?);
+        let term = Term(object.need("term")?.whole(min.0.max(1), max.0)?);
         let payload = read_payload(&mut object, book)?;
         entries.push(Entry { term, payload });
-        least = term;
+        min = term;
     }
     Ok(entries.into())
 }

@@ -81,7 +81,7 @@ fn every_key_of_a_scenario_is_read() {
     assert_eq!((scenario.raft.resend, scenario.raft.thrifty), (Micros(1_500), true));
     assert_eq!((scenario.raft.commit_at_once, scenario.raft.no_op), (true, false));
     assert_eq!(scenario.rules.off().collect::<Vec<_>>(), [Rule::CommitOnlyCurrentTerm]);
-    assert_eq!((scenario.network.latency_least, scenario.network.latency_most), (Micros(1), Micros(100)));
+    assert_eq!((scenario.network.latency_min, scenario.network.latency_max), (Micros(1), Micros(100)));
     assert_eq!((scenario.network.loss, scenario.network.duplication), (0.25, 1.0));
     assert_eq!((scenario.raft.snapshot_threshold, scenario.raft.snapshot_chunk), (100, 32));
     assert_eq!(scenario.sync, Micros(412_300));

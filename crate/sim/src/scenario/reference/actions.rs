@@ -157,11 +157,11 @@ fn the_reader_has_the_limits_of_the_schema() {
                 read_action(&action.to_string(), 2, 1).is_ok()
             };
 
-            if let Some(least) = schema["minimum"].as_f64() {
-                assert!(is_accepted(least) && !is_accepted(least - 1.0), "{}: {name}", description.name);
+            if let Some(min) = schema["minimum"].as_f64() {
+                assert!(is_accepted(min) && !is_accepted(min - 1.0), "{}: {name}", description.name);
             }
-            if let Some(most) = schema["maximum"].as_f64() {
-                assert!(is_accepted(most) && !is_accepted(most * 2.0), "{}: {name}", description.name);
+            if let Some(max) = schema["maximum"].as_f64() {
+                assert!(is_accepted(max) && !is_accepted(max * 2.0), "{}: {name}", description.name);
             }
         }
     }

@@ -224,8 +224,8 @@ fn described(key: &str, schema: &str, what: &str) -> String {
 }
 
 fn schema_of(kind: Kind) -> String {
-    let ((least, most), plain) = (kind.limits().unwrap_or_default(), |number| plain(number));
-    let number = format!(r#""type": "number", "minimum": {}, "maximum": {}"#, plain(least), plain(most));
+    let ((min, max), plain) = (kind.limits().unwrap_or_default(), |number| plain(number));
+    let number = format!(r#""type": "number", "minimum": {}, "maximum": {}"#, plain(min), plain(max));
     match kind {
         Kind::Flag => r#""type": "boolean""#.into(),
         Kind::Whole(..) => number.replace("number", "integer"),

@@ -9,8 +9,8 @@ macro_rules! declare {
     (@place $structs:ident) => { Place::Nowhere };
     (@place $structs:ident $owner:ident) => { Place::from($structs.$owner) };
     (@place $structs:ident $owner:ident.$field:ident) => { Place::from(&mut $structs.$owner.$field) };
-    (@place $structs:ident $owner:ident.$least:ident, $same:ident.$most:ident) => {
-        Place::Range(&mut $structs.$owner.$least, &mut $structs.$same.$most)
+    (@place $structs:ident $owner:ident.$min:ident, $same:ident.$max:ident) => {
+        Place::Range(&mut $structs.$owner.$min, &mut $structs.$same.$max)
     };
 
     (@type Flag) => { "boolean" };

@@ -114,7 +114,7 @@ declare! {
     network NetworkSettings {
         // A message takes at least a microsecond, so that time always advances.
         /// the shortest and the longest time that a message takes, one way
-        latency_ms Always Range(1, ms(60_000)) at (network.latency_least, network.latency_most)
+        latency_ms Always Range(1, ms(60_000)) at (network.latency_min, network.latency_max)
             => latency: (Micros, Micros), "One-way latency", NETWORK;
 
         /// the share of messages between replicas that are lost, 0 to 1

@@ -29,7 +29,7 @@ impl Cluster {
     #[must_use]
     pub fn latency_between(&self, from: Address, to: Address, time: Micros) -> (Micros, Micros) {
         let common = self.network_at(time);
-        self.layout_at(time).route(from, to).latency.unwrap_or((common.latency_least, common.latency_most))
+        self.layout_at(time).route(from, to).latency.unwrap_or((common.latency_min, common.latency_max))
     }
 
     /// The chance that a message that is sent at `time` is lost. Clients' messages never are.

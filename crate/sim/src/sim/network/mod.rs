@@ -144,7 +144,7 @@ impl Network {
 
     #[inline]
     fn latency(&mut self, own: Option<(Micros, Micros)>) -> Micros {
-        let (min, max) = own.unwrap_or((self.settings.latency_least, self.settings.latency_most));
+        let (min, max) = own.unwrap_or((self.settings.latency_min, self.settings.latency_max));
 
         // A fixed latency needs no random number.
         if max <= min {
