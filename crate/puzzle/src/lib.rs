@@ -105,7 +105,7 @@ pub struct PuzzleAnswers {
 #[cfg(fuzzing)]
 pub fn fuzz(text: &str) {
     let Ok(puzzle) = read(text) else { return };
-    assert_eq!(write(&puzzle).and_then(|written| read(&written)).as_ref(), Ok(&puzzle), "{text:?}");
+    assert_eq!(write(&puzzle).and_then(|to_json| read(&to_json)).as_ref(), Ok(&puzzle), "{text:?}");
     // A small budget keeps each input quick.
     let (found, _) = occurrence::decide(&puzzle, 200);
     assert!(found.possible.is_some() || found.bounds.is_some(), "{text:?}: {}", found.text);

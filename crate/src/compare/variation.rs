@@ -2,7 +2,7 @@
 
 use serde_json::Number;
 
-use crate::json::{BadInput, Json, plain, written};
+use crate::json::{BadInput, Json, plain, to_json};
 
 /// More curves than this cannot be told apart.
 const MAX_VALUES: usize = 8;
@@ -120,10 +120,10 @@ pub fn typed(key: &str, value: &Json) -> String {
         Json::Number(number) if Quantity::of(key) == Quantity::Share => {
             format!("{}%", plain((number.as_f64().unwrap_or_default() * 1e8).round() / 1e6))
         }
-        Json::List(ends) if ends.len() == 2 && ends[0] == ends[1] => written(&ends[0]),
-        Json::List(ends) if ends.len() == 2 => format!("{}-{}", written(&ends[0]), written(&ends[1])),
+        Json::List(ends) if ends.len() == 2 && ends[0] == ends[1] => to_json(&ends[0]),
+        Json::List(ends) if ends.len() == 2 => format!("{}-{}", to_json(&ends[0]), to_json(&ends[1])),
         Json::Null => "the common value".into(),
-        other => written(other),
+        other => to_json(other),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::json::{BadInput, Item, Json, written};
+use crate::json::{BadInput, Item, Json, to_json};
 
 use super::authoring::{ToProve, ToSeal, ToUnseal};
 use super::page::{AttemptCache, Draft, ROOT, Salted, judged, list, open, progress, refuse, submit};
@@ -35,18 +35,18 @@ pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String
     let root = Item::root(&json, ROOT);
     let mut object = root.object()?;
     Ok(match object.need("ask")?.derived()? {
-        Request::List => written(&list()),
-        Request::Open => written(&open(root.derived()?)?),
-        Request::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
-        Request::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
-        Request::Submit => written(&submit(root.derived()?, &json)?),
-        Request::Judge => written(&judged(&root.derived()?)?),
-        Request::Key => written(&root.derived::<Salted>()?.assignment_key()),
-        Request::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),
-        Request::Complete => written(&root.derived::<Draft>()?.completions()),
-        Request::Seal => written(&root.derived::<ToSeal>()?.sealed()?),
-        Request::Unseal => written(&root.derived::<ToUnseal>()?.keys()?),
-        Request::Ready => written(&root.derived::<ToProve>()?.readiness()?),
-        Request::HoldsByItself => written(&root.derived::<ToProve>()?.holds_by_itself()?),
+        Request::List => to_json(&list()),
+        Request::Open => to_json(&open(root.derived()?)?),
+        Request::Progress => to_json(&progress(root.derived()?, &root.derived()?, cache)?),
+        Request::Permit => to_json(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
+        Request::Submit => to_json(&submit(root.derived()?, &json)?),
+        Request::Judge => to_json(&judged(&root.derived()?)?),
+        Request::Key => to_json(&root.derived::<Salted>()?.assignment_key()),
+        Request::HiddenSeed => to_json(&root.derived::<Salted>()?.hidden_seed()),
+        Request::Complete => to_json(&root.derived::<Draft>()?.completions()),
+        Request::Seal => to_json(&root.derived::<ToSeal>()?.sealed()?),
+        Request::Unseal => to_json(&root.derived::<ToUnseal>()?.keys()?),
+        Request::Ready => to_json(&root.derived::<ToProve>()?.readiness()?),
+        Request::HoldsByItself => to_json(&root.derived::<ToProve>()?.holds_by_itself()?),
     })
 }

@@ -2,7 +2,7 @@
 
 use include_dir::{Dir, include_dir};
 
-use crate::json::{BadInput, Json, written};
+use crate::json::{BadInput, Json, to_json};
 
 static SCENARIOS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/scenarios");
 
@@ -20,7 +20,7 @@ pub(super) fn inline_scenario(exercise: &mut Json) -> Result<(), BadInput> {
         *value = scenario(name).ok_or_else(|| {
             let message = format!(
                 "{} is not in the gallery: write the scenario out, or give its file name, such as \"figure-8\"",
-                written(name)
+                to_json(name)
             );
             BadInput::new("exercise.scenario".into(), message)
         })?;

@@ -125,7 +125,7 @@ mod tests {
         let met = |answers: &str| {
             let question = format!(
                 r#"{{ "ask": "hand_in", "exercise": {}, "tag": "ada", "answers": [{answers}] }}"#,
-                crate::json::written(exercise)
+                crate::json::to_json(exercise)
             );
             let text = crate::exercise::answer(&question, &mut None).expect("it can be handed in");
             let text: String = serde_json::from_str(&text).expect("it is a text");

@@ -6,7 +6,7 @@
 
 use serde::de::DeserializeOwned;
 
-use crate::json::{BadInput, Item, Json, written};
+use crate::json::{BadInput, Item, Json, to_json};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleDifficulty, PuzzleQuestion, PuzzleSpec};
 
 use super::assigned::Stop;
@@ -102,7 +102,7 @@ impl PuzzleSet {
         student_name: &str,
         work: &Json,
     ) -> Result<String, BadInput> {
-        let answers = written(&answers_in::<PuzzleAnswer>(work, self.count)?);
+        let answers = to_json(&answers_in::<PuzzleAnswer>(work, self.count)?);
         Ok(submission_text(
             &self.id,
             &self.version.to_string(),
@@ -138,10 +138,10 @@ pub(super) fn submission_text(
 ) -> String {
     let lines = [
         format!("\"hand_in\": {FORMAT}"),
-        format!("\"exercise\": {}", written(id)),
+        format!("\"exercise\": {}", to_json(id)),
         format!("\"version\": \"{version}\""),
-        format!("\"engine\": {}", written(&engine())),
-        format!("\"tag\": {}", written(student_name)),
+        format!("\"engine\": {}", to_json(&engine())),
+        format!("\"tag\": {}", to_json(student_name)),
         format!("\"seed\": {seed}"),
         format!("\"answers\": {answers}"),
     ];
@@ -209,7 +209,7 @@ mod tests {
             .enumerate()
             .map(|(nth, (_, one))| (nth < answered).then_some(&one.answer))
             .collect();
-        let work = Json::parse(&format!("{{\"answers\": {}}}", written(&answers))).unwrap();
+        let work = Json::parse(&format!("{{\"answers\": {}}}", to_json(&answers))).unwrap();
         set().write_submission(&key(), "Ann", &work).unwrap()
     }
 

@@ -3,7 +3,7 @@
 //! `replica-v1-all-12` is twelve cases about all ideas, from version 1 of the generator. Assignments store such ids,
 //! so neither an id's meaning nor the way to derive its seed may ever change.
 
-use crate::json::{BadInput, Json, written};
+use crate::json::{BadInput, Json, to_json};
 use crate::what_if::{Case, ReplicaAnswer, ReplicaTopic, assigned_cases};
 
 use super::assigned::Stop;
@@ -58,7 +58,7 @@ impl ReplicaSet {
         student_name: &str,
         work: &Json,
     ) -> Result<String, BadInput> {
-        let answers = written(&self.answers_in(work)?);
+        let answers = to_json(&self.answers_in(work)?);
         Ok(submission_text(
             &self.id,
             &self.version.to_string(),
@@ -132,7 +132,7 @@ mod tests {
             .enumerate()
             .map(|(nth, case)| (nth < answered).then(|| case.solution().raft))
             .collect();
-        let work = Json::parse(&format!("{{\"answers\": {}}}", written(&answers))).unwrap();
+        let work = Json::parse(&format!("{{\"answers\": {}}}", to_json(&answers))).unwrap();
         set().write_submission(&key(), "Ann", &work).unwrap()
     }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::de::DeserializeOwned;
 
-use crate::json::{BadInput, Item, Json, written};
+use crate::json::{BadInput, Item, Json, to_json};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleQuestion};
 use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
@@ -81,8 +81,8 @@ impl SingleQuestion {
     /// The text of a submission. `work` has the key `answers`.
     pub fn write_submission(&self, student_name: &str, work: &Json) -> Result<String, BadInput> {
         let answers = match self.subject {
-            Subject::Drawing(_) => written(&[answer_in::<PuzzleAnswer>(work)?]),
-            Subject::WhatIf(_) => written(&[answer_in::<WhatIfResponse>(work)?]),
+            Subject::Drawing(_) => to_json(&[answer_in::<PuzzleAnswer>(work)?]),
+            Subject::WhatIf(_) => to_json(&[answer_in::<WhatIfResponse>(work)?]),
         };
         Ok(puzzle_set::submission_text(&self.id, &self.version, student_name, 0, &answers))
     }
@@ -117,14 +117,14 @@ fn drawing(json: &Json) -> Result<(String, Subject), BadInput> {
     let question: PuzzleQuestion = object.need("question")?.derived()?;
     let logs = object.need("logs")?.text(LONGEST_LOGS)?;
     let solved = puzzle::pose(&puzzle::read(logs)?, question)?;
-    Ok((format!("{} {logs}", written(&question)), Subject::Drawing(solved)))
+    Ok((format!("{} {logs}", to_json(&question)), Subject::Drawing(solved)))
 }
 
 /// The digest leaves out the teacher's run, because another search may find another one.
 fn change(json: &Json) -> Result<(String, Subject), BadInput> {
     let task: WhatIfTask = Item::root(json, "task").object()?.need("task")?.derived()?;
     what_if::describe(&task)?;
-    let asked = written(&(&task.question, task.evidence.as_ref().map(|game| &game.change)));
+    let asked = to_json(&(&task.question, task.evidence.as_ref().map(|game| &game.change)));
     Ok((asked, Subject::WhatIf(task)))
 }
 

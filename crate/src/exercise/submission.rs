@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use crate::json::derived::prose;
-use crate::json::{BadInput, Item, Json, Object, Unit, written};
+use crate::json::{BadInput, Item, Json, Object, Unit, to_json};
 use crate::raft::{Micros, Rule};
 use crate::scenario::{ClusterSize, election_timeout, heartbeat, read_timed_actions, rule};
 use crate::sim::TimedAction;
@@ -232,23 +232,23 @@ pub fn write_submission(
 ) -> String {
     let mut lines = vec![
         format!("\"hand_in\": {FORMAT}"),
-        format!("\"exercise\": {}", written(&exercise.id)),
-        format!("\"version\": {}", written(&exercise.version)),
-        format!("\"engine\": {}", written(&engine())),
-        format!("\"tag\": {}", written(&student.name)),
+        format!("\"exercise\": {}", to_json(&exercise.id)),
+        format!("\"version\": {}", to_json(&exercise.version)),
+        format!("\"engine\": {}", to_json(&engine())),
+        format!("\"tag\": {}", to_json(&student.name)),
         format!("\"seed\": {seed}"),
     ];
-    lines.extend(exercise.versions.unordered().map(|digest| format!("\"unordered\": {}", written(digest))));
+    lines.extend(exercise.versions.unordered().map(|digest| format!("\"unordered\": {}", to_json(digest))));
     if let Task::Predict(_) = exercise.task {
-        lines.push(format!("\"draw\": {}", written(&student.draw)));
+        lines.push(format!("\"draw\": {}", to_json(&student.draw)));
     }
     for key in DONE {
         if let Some(value) = work.get(key) {
             lines.push(format!("\"{key}\": {}", laid_out(value)));
         }
     }
-    lines.extend(claim.map(|claim| format!("\"claim\": {}", written(claim))));
-    lines.extend(trace.map(|trace| format!("\"trace\": {}", written(trace))));
+    lines.extend(claim.map(|claim| format!("\"claim\": {}", to_json(claim))));
+    lines.extend(trace.map(|trace| format!("\"trace\": {}", to_json(trace))));
     format!("{{\n  {}\n}}\n", lines.join(",\n  "))
 }
 
@@ -256,9 +256,9 @@ pub fn write_submission(
 fn laid_out(value: &Json) -> String {
     match value {
         Json::List(items) if !items.is_empty() && matches!(items[0], Json::Object(_)) => {
-            let lines: Vec<_> = items.iter().map(|item| format!("    {}", written(item))).collect();
+            let lines: Vec<_> = items.iter().map(|item| format!("    {}", to_json(item))).collect();
             format!("[\n{}\n  ]", lines.join(",\n"))
         }
-        _ => written(value),
+        _ => to_json(value),
     }
 }

@@ -6,7 +6,7 @@
 
 use std::cmp::Ordering;
 
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 
 use super::salt::version_of;
 
@@ -73,12 +73,12 @@ impl Versions {
             }
             other => other.clone(),
         };
-        let version = |order: &dyn Fn(&str, &str) -> Ordering| version_of(&written(&sorted(&judged, order)));
+        let version = |order: &dyn Fn(&str, &str) -> Ordering| version_of(&to_json(&sorted(&judged, order)));
         let known: Vec<_> = ORDER.split_whitespace().collect();
         let early = |key: &str| known.iter().position(|other| *other == key).unwrap_or(known.len());
         let late = |key: &str| known.iter().rposition(|other| *other == key).unwrap_or(known.len());
         Self {
-            of_file: version_of(&written(&judged)),
+            of_file: version_of(&to_json(&judged)),
             of_schema: [
                 version(&|one, other| early(one).cmp(&early(other))),
                 version(&|one, other| late(one).cmp(&late(other))),
@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     fn read(json: &Json) -> Exercise {
-        Exercise::read(&written(json)).expect("it is right in any order")
+        Exercise::read(&to_json(json)).expect("it is right in any order")
     }
 
     /// Whether a submission for one file counts for the other.
@@ -185,8 +185,8 @@ mod tests {
         let made = read(&backwards);
         assert!(made.versions.unordered().is_some());
         assert!(counts(&made, &read(&sorted(&backwards, &str::cmp))));
-        let easier = written(&backwards).replace("\"actions\":8", "\"actions\":9");
-        assert_ne!(easier, written(&backwards));
+        let easier = to_json(&backwards).replace("\"actions\":8", "\"actions\":9");
+        assert_ne!(easier, to_json(&backwards));
         assert!(!counts(&made, &Exercise::read(&easier).expect("it is right")));
     }
 }

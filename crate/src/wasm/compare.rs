@@ -4,7 +4,7 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::compare::{self, CompareOptions, ComparedRun, Comparison, Metric};
-use crate::json::written;
+use crate::json::to_json;
 
 use super::convert::{bad, json, json_text, refusal, variant, whole};
 
@@ -27,7 +27,7 @@ export interface CompareOptions {
 
 /// Thousands of runs cross faster as one text than as single values.
 fn through_json(value: &impl serde::Serialize) -> Result<JsValue, JsValue> {
-    js_sys::JSON::parse(&written(value))
+    js_sys::JSON::parse(&to_json(value))
 }
 
 /// What can vary in a scenario. Throws a `BadInput`.

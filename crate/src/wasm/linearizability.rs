@@ -47,14 +47,14 @@ pub fn check_linearizable(
     #[wasm_bindgen(unchecked_param_type = "FilledHistory | string")] history: JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "LinearizabilityOptions")] options: JsValue,
 ) -> Result<Ts<LinearizabilityReport>, JsValue> {
-    let options = if options.is_undefined() { "{}".into() } else { written(&options, "options")? };
-    let history = history.as_string().map_or_else(|| written(&history, "history"), Ok)?;
+    let options = if options.is_undefined() { "{}".into() } else { to_json(&options, "options")? };
+    let history = history.as_string().map_or_else(|| to_json(&history, "history"), Ok)?;
     let case = Case::read(&history, &options).map_err(refusal)?;
     shown(&LinearizabilityReport::with_advice(&case.check()))
 }
 
 /// Writes a JavaScript value as JSON.
-fn written(value: &JsValue, place: &str) -> Result<String, JsValue> {
+fn to_json(value: &JsValue, place: &str) -> Result<String, JsValue> {
     let json = js_sys::JSON::stringify(value).ok().and_then(|json| json.as_string());
     json.ok_or_else(|| refusal(BadInput::new(place.into(), "it cannot be written as JSON".into())))
 }

@@ -40,7 +40,7 @@ pub struct Commands {
     char_len: usize,
     value_len: usize,
     random: Rand32,
-    written: usize,
+    to_json: usize,
 }
 
 impl Commands {
@@ -60,7 +60,7 @@ impl Commands {
             .collect();
 
         let value_len = value_len / char_len * char_len;
-        Self { kind, first_keys, text, char_len, value_len, random, written: 0 }
+        Self { kind, first_keys, text, char_len, value_len, random, to_json: 0 }
     }
 
     /// No command is longer than this.
@@ -71,8 +71,8 @@ impl Commands {
     /// Appends the next command to `out`.
     #[inline]
     pub fn write_next(&mut self, out: &mut Vec<u8>) {
-        let nth = self.written;
-        self.written += 1;
+        let nth = self.to_json;
+        self.to_json += 1;
 
         if self.kind == Kind::Sessions {
             if (nth as u64) < SESSIONS {

@@ -2,7 +2,7 @@
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
-use playground_sim::json::{Json, written};
+use playground_sim::json::{Json, to_json};
 use playground_sim::scenario::write_action;
 
 use crate::driver::{Driver, Moment};
@@ -77,7 +77,7 @@ fn fragment_of(driver: &Driver, panic: Option<&Panic>) -> Option<String> {
 
 /// `None` if it is too long.
 fn packed(keys: Vec<(&'static str, Json)>) -> Option<String> {
-    let json = written(&object(keys));
+    let json = to_json(&object(keys));
     if json.len() > MAX_BYTES {
         return None;
     }
@@ -280,7 +280,7 @@ mod tests {
 
         let failure =
             failure_after(|cluster| assert!(time_out(cluster).is_ok(), "a \"{}", "é".repeat(99_999)));
-        let place = format!(r#""place":{}"#, written(&format!("{}:{}", file!(), line!() - 1)));
+        let place = format!(r#""place":{}"#, to_json(&format!("{}:{}", file!(), line!() - 1)));
         assert!(failure.contains(r#""message":"a \"éé"#) && failure.contains(&place), "{failure}");
         assert!(
             failure.contains(r#""kind":"request""#) && failure.contains(r#""isOfCall":false"#),
@@ -315,7 +315,7 @@ mod tests {
             let tasks = cluster.clients::<1>().map(|client| client.spawn(async |_| pending::<()>().await));
             let _ = tasks.map(Task::wait);
         });
-        let place = format!(r#""place":{}"#, written(&format!("{}:{}", file!(), line!() - 3)));
+        let place = format!(r#""place":{}"#, to_json(&format!("{}:{}", file!(), line!() - 3)));
         assert!(failure.contains("has not finished") && failure.contains(&place), "{failure}");
     }
 

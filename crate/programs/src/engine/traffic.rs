@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::json::written;
+use crate::json::to_json;
 use crate::raft::Micros;
 
 /// This many messages in a schedule are a storm.
@@ -68,7 +68,7 @@ impl Traffic {
 impl fmt::Display for Busiest {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { second, total, name, count, .. } = self;
-        let name = written(name);
+        let name = to_json(name);
         write!(
             out,
             "In the busiest second, starting at {second} s, {count} of {total} messages have the type {name}."

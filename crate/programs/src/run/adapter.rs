@@ -12,7 +12,7 @@ use crate::engine::message::{Answer, Message};
 use crate::engine::network::Flight;
 use crate::engine::playback::DropReason;
 use crate::engine::process::{Output, SourceLocation};
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{self, Address};
 
@@ -253,7 +253,7 @@ pub struct Baseline(String);
 
 impl Baseline {
     pub fn of(found: &impl Serialize) -> Self {
-        Self(written(found))
+        Self(to_json(found))
     }
 
     pub fn read<T: DeserializeOwned>(&self) -> Option<T> {

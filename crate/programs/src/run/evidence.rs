@@ -1,7 +1,7 @@
 //! Gives the bugs of a run that has kept a journal their evidence.
 
 use crate::engine::message::Message;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::report::evidence::{Evidence, Numbered, Past, Reader};
 use crate::report::findings::{BugReport, FindingReport};
 use crate::rules::finding::Finding;
@@ -40,7 +40,7 @@ pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adap
             bug.finding = FindingReport { layer: bug.finding.layer, ..traced.report(names) };
         }
         bug.finding.caused_at = evidence.caused_at;
-        bug.evidence = Some(written(&evidence));
+        bug.evidence = Some(to_json(&evidence));
         bug.kept_conflict = evidence.kept_conflict;
     }
 }

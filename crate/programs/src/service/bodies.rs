@@ -1,6 +1,6 @@
 //! Reads the arguments and replies of RPCs whose design we do not know.
 
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 
 /// The first field, at any depth, that passes a test of its name and value.
 pub fn find_field<'a>(json: &'a Json, fits: &dyn Fn(&str, &Json) -> bool) -> Option<&'a Json> {
@@ -112,7 +112,7 @@ pub fn go_text(json: &Json) -> String {
             let filled = texts.filter(|(_, text)| !["", "{}", "[]", "0 bytes"].contains(&text.as_str()));
             format!("{{{}}}", Vec::from_iter(filled.map(|(name, text)| format!("{name}:{text}"))).join(" "))
         }
-        Json::Flag(_) | Json::Number(_) => written(json),
+        Json::Flag(_) | Json::Number(_) => to_json(json),
     }
 }
 
@@ -146,7 +146,7 @@ mod tests {
             ("{Id:-7 Req:{Value:v1; Seen:{1 2}}}", r#"{"Id":-7,"Req":{"Value":"v1;","Seen":[1,2]}}"#),
             ("{", r#""{""#),
         ] {
-            assert_eq!(written(&from_go_text(text)), json);
+            assert_eq!(to_json(&from_go_text(text)), json);
         }
     }
 }

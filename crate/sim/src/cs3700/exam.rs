@@ -11,7 +11,7 @@
 use serde::Serialize;
 
 use crate::grader::{CountedError, FaultTarget, GraderCounters, Participants, Said, Taken, WireAddress, mid};
-use crate::json::{BadInput, written};
+use crate::json::{BadInput, to_json};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Revision, read_action};
 use crate::sim::{
@@ -366,7 +366,7 @@ impl Exam {
         let leader = envelope.leader.map_or(WireAddress::NOBODY, |id| self.participants.address(id.into()));
         let (from, receiver) =
             (self.participants.address(client.into()), self.participants.address(to.into()));
-        let text = written(&wire::ask(from, receiver, leader, &mid(*id, client, self.participants), op));
+        let text = to_json(&wire::ask(from, receiver, leader, &mid(*id, client, self.participants), op));
         self.running.contains(to).then(|| OutgoingDatagram { to: receiver.to_string(), text })
     }
 

@@ -13,4 +13,4 @@ pub use bad_input::BadInput;
 pub use read::{GREATEST_INTEGER, Item, Object, Unit, prose};
 pub use value::Json;
 pub(crate) use write::{Record, list, shown};
-pub use write::{millis, plain, written};
+pub use write::{millis, plain, to_json};

@@ -29,7 +29,7 @@ impl Record {
     }
 
     pub fn text(&mut self, key: &str, text: &str) {
-        self.field(key, &written(text));
+        self.field(key, &to_json(text));
     }
 
     pub fn is_empty(&self) -> bool {
@@ -53,7 +53,7 @@ pub fn millis(time: Micros) -> String {
 
 /// A value as written, shortened.
 pub(crate) fn shown(value: &impl Serialize) -> String {
-    let mut json = written(value);
+    let mut json = to_json(value);
     if let Some((end, _)) = json.char_indices().nth(SHOWN) {
         json.truncate(end);
         json.push('…');
@@ -64,7 +64,7 @@ pub(crate) fn shown(value: &impl Serialize) -> String {
 /// A number as a person writes it: `1`, not `1.0`.
 #[must_use]
 pub fn plain(number: f64) -> String {
-    let mut text = written(&number);
+    let mut text = to_json(&number);
     if text.ends_with(".0") {
         text.truncate(text.len() - 2);
     }
@@ -73,7 +73,7 @@ pub fn plain(number: f64) -> String {
 
 /// A value as JSON on one line.
 #[must_use]
-pub fn written(value: &(impl Serialize + ?Sized)) -> String {
+pub fn to_json(value: &(impl Serialize + ?Sized)) -> String {
     // This cannot fail, because all keys are strings.
     serde_json::to_string(value).unwrap_or_default()
 }

@@ -4,7 +4,7 @@ use crate::raft::Micros;
 
 use super::limits::{self, ClusterSize};
 use super::{Address, Layout, LinkSettings, Region, Site};
-use crate::json::{BadInput, Item, Object, Record, list, millis, plain, shown, written};
+use crate::json::{BadInput, Item, Object, Record, list, millis, plain, shown, to_json};
 
 const MAX_REGIONS: usize = 8;
 const MAX_NAME_LENGTH: usize = 24;
@@ -201,8 +201,8 @@ pub(super) fn check_region(name: &str, known: &[&str]) -> Result<(), String> {
 #[inline(never)]
 pub(super) fn write(layout: &Layout) -> Vec<(&'static str, String)> {
     let regions = layout.regions.iter().map(|region| {
-        let members: Vec<_> = region.members.iter().map(written).collect();
-        format!("{}: {}", written(&region.name), list(&members))
+        let members: Vec<_> = region.members.iter().map(to_json).collect();
+        format!("{}: {}", to_json(&region.name), list(&members))
     });
     let links = layout.links.iter().map(|link| {
         let mut record = Record::default();
@@ -212,7 +212,7 @@ pub(super) fn write(layout: &Layout) -> Vec<(&'static str, String)> {
     let timeouts = layout
         .timeouts
         .iter()
-        .map(|(site, times)| format!("{}: {}", written(&site.to_string()), range(*times)));
+        .map(|(site, times)| format!("{}: {}", to_json(&site.to_string()), range(*times)));
 
     let object = |pairs: Vec<String>| format!("{{ {} }}", pairs.join(", "));
     let values = [
@@ -224,7 +224,7 @@ pub(super) fn write(layout: &Layout) -> Vec<(&'static str, String)> {
 }
 
 pub(super) fn write_link(link: &LinkSettings, record: &mut Record) {
-    record.field("between", &list(&link.between.each_ref().map(|end| written(&end.to_string()))));
+    record.field("between", &list(&link.between.each_ref().map(|end| to_json(&end.to_string()))));
     if let Some(latency) = link.latency {
         record.field("latency_ms", &range(latency));
     }

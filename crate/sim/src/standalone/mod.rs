@@ -12,7 +12,7 @@ mod options;
 use serde::Serialize;
 
 use crate::cs3700::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
-use crate::json::{BadInput, Item, Json, plain, written};
+use crate::json::{BadInput, Item, Json, plain, to_json};
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
 use crate::scenario::{GraderVersion, NetworkSettings, Revision};
@@ -421,5 +421,5 @@ fn moment(ms: f64, before: Micros) -> Result<Micros, BadInput> {
         return Ok(Micros((ms * 1_000.0).round() as u64).max(before));
     }
     let allowed = format!("milliseconds from 0 to {}", plain(LATEST_MS));
-    Err(BadInput::new("now".into(), format!("{} is not allowed: expected {allowed}", written(&ms))))
+    Err(BadInput::new("now".into(), format!("{} is not allowed: expected {allowed}", to_json(&ms))))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::exercise::salt::version_of;
-use crate::json::{BadInput, Item, Json, prose, written};
+use crate::json::{BadInput, Item, Json, prose, to_json};
 
 use super::{Ask, AskKind, Questions};
 
@@ -76,6 +76,6 @@ pub(in crate::exercise) fn was_asked(question: &Ask, submission: &Json) -> bool 
 /// A digest of what a student could answer. Wording, order and points may change without affecting it.
 pub(super) fn version(question: &Ask) -> String {
     let ids: BTreeSet<&str> = question.choices.iter().map(|choice| choice.id.as_str()).collect();
-    let form = written(&(&question.id, question.kind, ids, question.several, &question.unit));
+    let form = to_json(&(&question.id, question.kind, ids, question.several, &question.unit));
     version_of(&(form + question.version.as_deref().unwrap_or_default()))
 }

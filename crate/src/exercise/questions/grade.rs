@@ -8,7 +8,7 @@ use crate::exercise::assigned::{AssignmentSecrets, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
 use crate::exercise::verdict::{HandInVerdict, PartJudged};
-use crate::json::{Item, Json, written};
+use crate::json::{Item, Json, to_json};
 
 use super::keys::{AnswerKey, AnswerKeys};
 use super::{Ask, AskKind, GOAL_ID, Questions, answers};
@@ -158,7 +158,7 @@ impl Questions {
             share: (!changed).then_some(share),
             automatic_share: Some(share),
             changed,
-            changed_to: changed.then(|| version_of(&written(&outcomes))),
+            changed_to: changed.then(|| version_of(&to_json(&outcomes))),
             earlier: None,
             answer_digest: version_of(trace),
             digest: None,
@@ -202,14 +202,14 @@ impl Ask {
                 }
 
                 item.answer = words.join(", ");
-                item.answer_digest = version_of(&written(&ticked));
+                item.answer_digest = version_of(&to_json(&ticked));
                 key.map(|key| ticked == key.choices.iter().flatten().map(String::as_str).collect())
             }
             AskKind::Number => {
                 let number = number_in(text, &self.unit);
                 item.not_a_number = number.is_none();
                 item.answer_digest =
-                    version_of(&number.map_or_else(|| text.to_lowercase(), |one| written(&one)));
+                    version_of(&number.map_or_else(|| text.to_lowercase(), |one| to_json(&one)));
 
                 // After an edit, the student may have meant another unit.
                 if !self.unit.is_empty() && !changed && number_in(text, "").is_some() {

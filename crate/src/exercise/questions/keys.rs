@@ -10,7 +10,7 @@ use chacha20poly1305::{KeyInit, XChaCha20Poly1305};
 use serde::{Deserialize, Serialize};
 
 use crate::exercise::salt::Salt;
-use crate::json::{Item, Json, written};
+use crate::json::{Item, Json, to_json};
 
 use super::{Ask, AskKind, Questions};
 
@@ -77,7 +77,7 @@ impl AnswerKeys {
 impl Questions {
     /// The value of `sealed`. `None` only if the keys exceed the cipher's limit of 256 GB.
     pub fn seal(&self, exercise: &str, keys: &AnswerKeys, salt: &Salt) -> Option<String> {
-        let mut message = written(keys);
+        let mut message = to_json(keys);
         message.push_str(&" ".repeat(self.padded_length(keys).saturating_sub(message.len())));
 
         let nonce: [u8; NONCE_BYTES] = *salt.sealing_nonce(exercise, &message).first_chunk()?;
@@ -96,9 +96,9 @@ impl Questions {
 
         let automatic = self.list.iter().filter(|question| question.kind != AskKind::Written);
         let room_for = |question: &Ask| {
-            KEY_BYTES + question.choices.iter().map(|choice| written(&choice.id).len() + 1).sum::<usize>()
+            KEY_BYTES + question.choices.iter().map(|choice| to_json(&choice.id).len() + 1).sum::<usize>()
         };
-        (written(&rest).len() + automatic.map(room_for).sum::<usize>()).next_multiple_of(BLOCK_BYTES)
+        (to_json(&rest).len() + automatic.map(room_for).sum::<usize>()).next_multiple_of(BLOCK_BYTES)
     }
 
     /// Opens keys that were sealed with this salt, or for practice. `None` if they need another salt, or are damaged.

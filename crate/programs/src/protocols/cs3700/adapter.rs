@@ -9,7 +9,7 @@ use crate::engine::playback::ShownState;
 use crate::engine::process::{Output, SourceLocation};
 use crate::engine::rpc::{Rpc, RpcKind};
 use crate::grader::{Participants, WireAddress};
-use crate::json::{BadInput, Json, written};
+use crate::json::{BadInput, Json, to_json};
 use crate::observe::naming::deciding_line;
 use crate::observe::observation::{Claim, Observation};
 use crate::observe::visibility::Need;
@@ -236,7 +236,7 @@ impl Adapter for Cs3700Adapter {
         if message.fields.get(field).is_some() {
             return None;
         }
-        let sender = written(message.fields.get("src")?);
+        let sender = to_json(message.fields.get("src")?);
         let unclosed = message.text.strip_suffix('}')?;
         Some(format!("{unclosed},\"{field}\":{sender}}}"))
     }
@@ -436,5 +436,5 @@ fn text_in<'a>(fields: &'a Json, key: &str) -> Option<&'a str> {
 
 /// A field as a text, whatever the program has put there.
 fn word_in(fields: &Json, key: &str) -> String {
-    text_in(fields, key).map_or_else(|| written(&fields.get(key)), String::from)
+    text_in(fields, key).map_or_else(|| to_json(&fields.get(key)), String::from)
 }

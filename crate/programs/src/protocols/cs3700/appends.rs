@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::message::Message;
 use crate::engine::rpc::RpcKind;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::observe::naming::{deciding_line, integer};
 use crate::observe::observation::{Acceptance, Receipt, ReplyField};
 use crate::raft::NodeId;
@@ -79,7 +79,7 @@ fn last_value(fields: &Json, values: &Values) -> Option<usize> {
     let Json::Object(fields) = fields else { return None };
     fields.iter().find_map(|(_, field)| {
         let Json::List(entries) = field else { return None };
-        entries.iter().rev().find_map(|entry| Parts::of(&written(entry)).values(values).first().copied())
+        entries.iter().rev().find_map(|entry| Parts::of(&to_json(entry)).values(values).first().copied())
     })
 }
 
@@ -90,7 +90,7 @@ fn news_in(response: &Message, request: &Message) -> Vec<(String, ReplyField)> {
         !["src", "dst", "leader", "type"].contains(&key.as_str()) && request.fields.get(key) != Some(value)
     };
     let read = |(key, value): &(String, Json)| {
-        (key.clone(), integer(value).map_or_else(|| ReplyField::Other(written(value)), ReplyField::Number))
+        (key.clone(), integer(value).map_or_else(|| ReplyField::Other(to_json(value)), ReplyField::Number))
     };
     fields.iter().filter(is_news).map(read).collect()
 }

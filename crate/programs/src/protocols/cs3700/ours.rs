@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::engine::message::Names;
 use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
 use crate::engine::processes::Native;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::raft::{Micros, NodeId};
 use crate::rules::conformance::Check;
 use crate::scenario::Revision;
@@ -85,13 +85,13 @@ impl Ours {
     /// `changed` is the first entry that the step has written, counted from 0.
     fn variables(&mut self, changed: Option<usize>) -> Option<Output> {
         let (shown, member) = (self.shown.as_mut()?, self.member.as_ref()?);
-        let Ok(Json::Object(status)) = Json::parse(&written(&member.status())) else { return None };
+        let Ok(Json::Object(status)) = Json::parse(&to_json(&member.status())) else { return None };
         let whole = shown.is_empty();
         let new = status.iter().filter(|pair| !shown.contains(pair));
         let mut changes: Vec<VariableChange> = new
             .map(|(name, value)| VariableChange {
                 name: name.clone(),
-                text: Some(written(value)),
+                text: Some(to_json(value)),
                 ..Default::default()
             })
             .collect();
@@ -155,7 +155,7 @@ impl Native for Ours {
         let mut output: Vec<Output> = heartbeat
             .iter()
             .chain(&result.messages)
-            .map(|message| Output::Send { datagram: written(message), place: None })
+            .map(|message| Output::Send { datagram: to_json(message), place: None })
             .collect();
         if let Some(why) = result.refused {
             output.push(Output::Error(Failure::of(format!(
@@ -181,8 +181,8 @@ fn hint_commit_index(response: &mut Json, member: &StandaloneReplica) {
 
 /// An entry as a JavaScript program's would be shown: `{term: 1, op: "no_op"}`.
 fn text_of(entry: &Json) -> String {
-    let Json::Object(fields) = entry else { return written(entry) };
+    let Json::Object(fields) = entry else { return to_json(entry) };
     let fields: Vec<String> =
-        fields.iter().map(|(key, value)| format!("{key}: {}", written(value))).collect();
+        fields.iter().map(|(key, value)| format!("{key}: {}", to_json(value))).collect();
     format!("{{{}}}", fields.join(", "))
 }

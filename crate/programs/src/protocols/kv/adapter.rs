@@ -13,7 +13,7 @@ use crate::engine::playback::{DropReason, ProgramEvent};
 use crate::engine::process::{Key, SourceLocation, VariableChange};
 use crate::engine::rpc::Rpc;
 use crate::engine::traffic::STORM;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::protocols::lab::{self, LabAdapter, PlaceId, Profile, Report, read_wire};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::finding::{Finding, Kind};
@@ -109,7 +109,7 @@ impl KvAdapter {
             request: Some(call.to_string()),
             body: self
                 .records
-                .then(|| read_wire(wire).map_or_else(|| "{}".into(), |fields| written(&fields))),
+                .then(|| read_wire(wire).map_or_else(|| "{}".into(), |fields| to_json(&fields))),
             place,
             ..Message::new(name, format!(r#"{{"wire":"{wire}"}}"#))
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::engine::message::{Answer, Content, Message, Names, Request};
 use crate::engine::rpc::{Command, Rpc};
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::kv::Op;
 use crate::observe::journal::Happening;
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -122,7 +122,7 @@ impl LabAdapter {
     fn message_in(&self, report: Report, text: &str, sender: &Incarnation) -> Option<Message> {
         let answer = |command: String, name: &str, answer| Message {
             receivers: vec![CLIENT],
-            body: Some(written(&Json::Object(vec![("command".into(), Json::Text(command.clone()))]))),
+            body: Some(to_json(&Json::Object(vec![("command".into(), Json::Text(command.clone()))]))),
             rpc: Rpc { last_command: Some(Command::named(command.clone())), ..Rpc::other_response() },
             request: Some(command),
             content: Content::Answer(answer),
@@ -133,7 +133,7 @@ impl LabAdapter {
             Message {
                 rpc,
                 receivers: Vec::from_iter(self.all.iter().filter(|id| id.0 == to).map(Address::from)),
-                body: (!self.shown.is_empty()).then(|| written(&fields())),
+                body: (!self.shown.is_empty()).then(|| to_json(&fields())),
                 place: place.and_then(|place| sender.line(place)),
                 ..Message::new(name, text)
             }

@@ -211,7 +211,7 @@ fn type_of(definition: &Json) -> Option<Type> {
 mod tests {
     use super::*;
     use crate::engine::random::Random;
-    use crate::json::written;
+    use crate::json::to_json;
 
     /// Written by Go 1.26.
     const SAMPLE: &str = "fX8DAQEEQXJncwH/gAABCwEEVGVybQEEAAEEUHJldgEEAAEGQ29tbWl0AQYAAQJPawECAAEHRW50cmllcwH/hAABBERhdGEBCgABBFNlbnQB/4YAAQRBY2tzAf+IAAEFU2hhcmUBCAABBFBhaXIB/4oAAQROb25lAf+EAAAAG/+DAgEBDFtdbWFpbi5FbnRyeQH/hAAB/4IAACj/gQMBAQVFbnRyeQH/ggABAgEEVGVybQEEAAEHQ29tbWFuZAEQAAAAEP+FBQEBBFRpbWUB/4YAAAAc/4cEAQEMbWFwW2ludF1ib29sAf+IAAEEAQIAABb/iQEBAQZbMl1pbnQB/4oAAQQBBAAAQv+AAf4CWAEBAwMBBAEGc3RyaW5nDAQAAnY3AAABBgEJbWFpbi5Ob29w/4sDAQEETm9vcAH/jAABAQECQnkBBAAAACr/jAMBAgAAAQMBAgMBDwEAAAAOd5H3BQAAAAD//wEBAgEB/uA/AQIIAAA=";
@@ -224,7 +224,7 @@ mod tests {
             r#""Acks":[[1,true]],"Share":0.5,"Pair":[4,0],"None":[]}"#
         );
         assert_eq!(
-            read(SAMPLE).map(|json| written(&json).replace(": ", ":").replace(", ", ",")).unwrap(),
+            read(SAMPLE).map(|json| to_json(&json).replace(": ", ":").replace(", ", ",")).unwrap(),
             fields
         );
     }

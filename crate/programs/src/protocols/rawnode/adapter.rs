@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::engine::message::{Answer, Content, Message, Names, Request};
 use crate::engine::process::{Cause, Failure};
 use crate::engine::rpc::Rpc;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet};
 use crate::rules::finding::{Finding, Kind};
@@ -112,7 +112,7 @@ impl RawNodeAdapter {
         self.asked.remove(&request);
         Some(Message {
             receivers: vec![CLIENT],
-            body: Some(written(&Json::Object(vec![("request".into(), Json::Text(request.clone()))]))),
+            body: Some(to_json(&Json::Object(vec![("request".into(), Json::Text(request.clone()))]))),
             request: Some(request),
             content: Content::Answer(answer),
             rpc: Rpc::other_response(),
@@ -123,7 +123,7 @@ impl RawNodeAdapter {
     /// `call` is what a report calls the order.
     fn order(&self, to: NodeId, call: &str, text: String, part: RawNodePart) -> Result<Routed, String> {
         if !self.settings.has(part) {
-            return Err(format!("this needs part {} of TinyKV", written(&part).trim_matches('"')));
+            return Err(format!("this needs part {} of TinyKV", to_json(&part).trim_matches('"')));
         }
         let notice = Notice { to: to.into(), message: Rc::new(Message::new(call, text)) };
         Ok(Routed { notices: vec![notice], ..Routed::idle() })
@@ -279,7 +279,7 @@ impl Adapter for RawNodeAdapter {
             u8::from(self.is_baseline),
             u8::from(self.settings.starts_empty()),
         );
-        settings.extend(options.iter().map(|option| format!(" {}=1", written(option).trim_matches('"'))));
+        settings.extend(options.iter().map(|option| format!(" {}=1", to_json(option).trim_matches('"'))));
         Launch { application: Some(Application { tick: TICK.0, settings }), ..Launch::default() }
     }
 

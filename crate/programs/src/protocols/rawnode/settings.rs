@@ -1,6 +1,6 @@
 //! What the search does with the settings of a run.
 
-use crate::json::{BadInput, Json, written};
+use crate::json::{BadInput, Json, to_json};
 use crate::observe::visibility::{Need, Visibility};
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
@@ -116,7 +116,7 @@ impl Protocol for RawNode {
         Scope {
             faults: schedules::faults_of(self),
             visibility: Some(self.visibility()),
-            part: self.part.filter(|_| !self.is_etcd()).map(|part| written(&part).trim_matches('"').into()),
+            part: self.part.filter(|_| !self.is_etcd()).map(|part| to_json(&part).trim_matches('"').into()),
             baseline_fails: baseline.is_some_and(|outcome| !outcome.bugs.is_empty()),
             note: Some(self.note(found)),
             ..Scope::default()

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::engine::message::Names;
 use crate::engine::playback::ProgramEvent;
-use crate::json::written;
+use crate::json::to_json;
 use crate::observe::variables::Meaning;
 use crate::observe::visibility::Need;
 use crate::raft::Micros;
@@ -207,7 +207,7 @@ fn report(
         fault.finding.blames_also = traced.blames_also;
     }
     let stored = Stored { fault, harm, evidence: wanted.and_then(|one| one.evidence.as_deref()), files };
-    let bug: StoredBug = serde_json::from_str(&written(&stored)).ok()?;
+    let bug: StoredBug = serde_json::from_str(&to_json(&stored)).ok()?;
     let actions = group.as_ref().map(|group| actions_around(culprit, &group.actions));
     let mut report = bug.report(actions.unwrap_or_default());
     if culprit.group.is_none() && !replay.has_failed {

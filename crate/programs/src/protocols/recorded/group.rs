@@ -7,7 +7,7 @@ use crate::engine::message::{Message, Names};
 use crate::engine::playback::{DropReason, ProgramEvent};
 use crate::engine::process::SourceLocation;
 use crate::engine::shown_rpc::ShownRpc;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
 use crate::observe::visibility::Visibility;
@@ -207,7 +207,7 @@ impl Group {
 
     pub fn show(&mut self, event: impl FnOnce(&Names) -> ProgramEvent) {
         if let Some(playback) = &mut self.playback {
-            playback.push_str(&written(&event(&self.observer.names)));
+            playback.push_str(&to_json(&event(&self.observer.names)));
             playback.push('\n');
         }
     }
@@ -335,7 +335,7 @@ impl Group {
             findings.append(&mut self.lab.route(now.at, peer, &message).findings);
             self.take_findings(now, findings, length_before);
             let needs_body = self.playback.is_some() || self.observer.monitor.journal.is_some();
-            self.send(now, peer, Message { body: body.filter(|_| needs_body).map(written), ..message });
+            self.send(now, peer, Message { body: body.filter(|_| needs_body).map(to_json), ..message });
         } else {
             self.take_findings(now, findings, length_before);
         }
@@ -526,7 +526,7 @@ impl Group {
                         .as_ref()
                         .map(|finding| Numbered { finding, number: Some(2 * nth + 1) });
                     let evidence = Evidence::of(&past, own, consequence);
-                    wanted.evidence = Some(written(&evidence));
+                    wanted.evidence = Some(to_json(&evidence));
                     wanted.traced = evidence.traced;
                     wanted.lost_at = evidence.lost_at;
                 }
@@ -615,7 +615,7 @@ impl Group {
     pub fn request_service(&mut self, now: Moment<'_>, peer: NodeId, request: &ServiceRequest) {
         let name = request.method.rsplit('.').next().unwrap_or_default();
         let message = Message {
-            body: Some(written(&request.args)),
+            body: Some(to_json(&request.args)),
             place: request.line.clone().map(Rc::new),
             ..Message::new(name, "")
         };
@@ -625,7 +625,7 @@ impl Group {
     pub fn answer_service(&mut self, now: Moment<'_>, call: u64, reply: &Json) {
         let Some(open) = self.calls.get(&call) else { return };
         let name = format!("{}Reply", open.request.name);
-        self.reply(now, call, Rc::new(Message { body: Some(written(reply)), ..Message::new(name, "") }));
+        self.reply(now, call, Rc::new(Message { body: Some(to_json(reply)), ..Message::new(name, "") }));
     }
 
     pub fn has_call(&self, call: u64) -> bool {

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use serde::Serialize;
 
 use crate::engine::process::SourceLocation;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::raft::Micros;
 use crate::service::bodies::find_field;
 use crate::service::events::ServiceRequest;
@@ -75,7 +75,7 @@ fn concerns(topic: &Topic, args: &Json) -> bool {
 
 /// An appended value shows at the end of a string, so the middle is left out.
 fn shortened(json: &Json) -> String {
-    let letters = Vec::from_iter(written(json).chars());
+    let letters = Vec::from_iter(to_json(json).chars());
     if letters.len() <= LONGEST_TEXT {
         return String::from_iter(letters);
     }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::engine::process::SourceLocation;
 use crate::engine::random::Random;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 
 use super::entries::restore_lengths;
 use super::failure::{FailureKind, Symptom, Topic};
@@ -1077,7 +1077,7 @@ fn messages_are_read_in_raft_terms() {
 fn a_shortened_list_gets_its_length_back() {
     let mut body = Json::parse(r#"{"Entries": [1, 2, "… 3 more", 6, 7]}"#).expect("it is JSON");
     restore_lengths(&mut body);
-    assert_eq!(written(&body), r#"{"Entries":[1,2,"…","…","…",6,7]}"#);
+    assert_eq!(to_json(&body), r#"{"Entries":[1,2,"…","…","…",6,7]}"#);
 }
 
 /// Replaces one number, flag or string somewhere in a value.

@@ -1,7 +1,7 @@
 //! How a report writes messages, entries and logs. A program may put anything into them, so all are cut.
 
 use crate::engine::message::Message;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::observe::state::{Entry, State};
 
 use super::past::Past;
@@ -45,7 +45,7 @@ fn value(json: &Json, depth: usize) -> String {
             let shown = fields.iter().take(MAX_FIELDS).filter(says).map(field).chain(more);
             format!("{{{}}}", Vec::from_iter(shown).join(", "))
         }
-        other => written(other),
+        other => to_json(other),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::engine::message::Message;
-use crate::json::{Json, written};
+use crate::json::{Json, to_json};
 use crate::observe::naming::integer;
 use crate::raft::NodeId;
 use crate::sim::Address;
@@ -101,7 +101,7 @@ impl Conformance {
         let entries = entries_in(request);
         let (said, last) = (response.fields.get("matchIndex"), after.index + entries.len() as i64);
         if said.and_then(integer) != Some(last) {
-            let said = said.map_or_else(|| "undefined".into(), written);
+            let said = said.map_or_else(|| "undefined".into(), to_json);
             self.fail(Check::Entries, Breach::WrongMatchIndex { said, right: last });
         }
         for (index, entry) in (after.index + 1..).zip(entries) {

@@ -1,6 +1,6 @@
 //! Writes the values of an action's keys, and says which replicas they name.
 
-use crate::json::{Record, list, millis, plain, written};
+use crate::json::{Record, list, millis, plain, to_json};
 use crate::kv::{Op, Text};
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay};
 use crate::scenario::settings::changed_sections;
@@ -173,13 +173,13 @@ values! {
     Rate: rate => plain(rate.factor());
     Micros: time => millis(*time);
     (Micros, Micros): range => layout_keys::range(*range);
-    String: text => written(text);
-    ClientId: client => written(&client.to_string());
-    Address: member => written(&member.to_string());
-    Site: site => written(&site.to_string());
-    GiveUpReason: reason => written(reason.name());
-    ProgramEvent: event => written(event.name());
-    [FaultTarget; 2]: ends => list(&ends.map(|end| written(&role_name(end))));
+    String: text => to_json(text);
+    ClientId: client => to_json(&client.to_string());
+    Address: member => to_json(&member.to_string());
+    Site: site => to_json(&site.to_string());
+    GiveUpReason: reason => to_json(reason.name());
+    ProgramEvent: event => to_json(event.name());
+    [FaultTarget; 2]: ends => list(&ends.map(|end| to_json(&role_name(end))));
 }
 
 /// A flag that is written only if it is set.
@@ -276,7 +276,7 @@ fn role_name(target: FaultTarget) -> String {
 }
 
 fn names(ids: &[NodeId]) -> Vec<String> {
-    ids.iter().map(|id| written(&id.to_string())).collect()
+    ids.iter().map(|id| to_json(&id.to_string())).collect()
 }
 
 pub(in crate::scenario) fn set(set: NodeSet) -> String {

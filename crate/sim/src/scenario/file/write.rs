@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use crate::json::{Record, list, millis, plain, written};
+use crate::json::{Record, list, millis, plain, to_json};
 use crate::raft::Micros;
 use crate::scenario::action::values::{set, write_keys};
 use crate::scenario::settings::{Values, section};
@@ -25,13 +25,13 @@ impl Scenario {
         let actions: Vec<_> = script.map(write_timed_action).collect();
         let mut lines = Vec::new();
         let mut line = |key: &str, json: &dyn Display| lines.push(format!("  \"{key}\": {json}"));
-        line("title", &written(&self.title));
-        line("about", &written(&self.about));
+        line("title", &to_json(&self.title));
+        line("about", &to_json(&self.about));
         if !self.section.is_empty() {
-            line("section", &written(&self.section));
+            line("section", &to_json(&self.section));
         }
         if let Some(shows) = &self.shows {
-            line("shows", &written(shows));
+            line("shows", &to_json(shows));
         }
         line("replicas", &self.replicas);
         if let Some(voters) = self.voters {
@@ -42,11 +42,11 @@ impl Scenario {
         let settings = self.written_values();
         let disks: Vec<_> = self.sync_of.iter().map(|&(id, sync)| (id, Some(sync))).collect();
         line("raft", &section("raft", &settings, &[]).close());
-        let off: Vec<_> = self.rules.off().map(|rule| written(rule.name())).collect();
+        let off: Vec<_> = self.rules.off().map(|rule| to_json(rule.name())).collect();
         if !off.is_empty() {
             line("rules_off", &list(&off));
         }
-        let off: Vec<_> = self.defenses.off().map(|defense| written(&defense)).collect();
+        let off: Vec<_> = self.defenses.off().map(|defense| to_json(&defense)).collect();
         if !off.is_empty() {
             line("defences_off", &list(&off));
         }
@@ -60,7 +60,7 @@ impl Scenario {
             }
         }
         if let Some(site) = &self.first_leader {
-            line("first_leader", &written(&site.to_string()));
+            line("first_leader", &to_json(&site.to_string()));
         }
         for name in ["network", "disk", "asking"] {
             line(name, &section(name, &settings, &disks).close());

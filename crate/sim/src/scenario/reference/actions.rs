@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::json::written;
+use crate::json::to_json;
 use crate::kv::Op;
 use crate::scenario::action::{ACTIONS, Choice, DESCRIPTIONS, Description, Key};
 use crate::scenario::{read_action, write_action};
@@ -35,8 +35,8 @@ fn schema_of_action(Description { name, help, keys, .. }: &Description) -> Strin
 
     format!(
         r#"{{ "description": {}, "type": "object", "additionalProperties": false, "required": {}, "properties": {{ {} }} }}"#,
-        written(&unmarked(help.trim_start())),
-        written(&required),
+        to_json(&unmarked(help.trim_start())),
+        to_json(&required),
         properties.join(", ")
     )
 }
@@ -78,7 +78,7 @@ fn the_page_lists_the_actions_as_they_are_declared() {
     let mut offered: Vec<_> = offered.collect();
     offered.sort_by_key(|(_, choice)| choice.place);
     let rows = offered.iter().map(|(name, Choice { label, per_replica, .. })| {
-        format!("  {name}: {{ label: {}, perReplica: {per_replica} }},\n", written(label))
+        format!("  {name}: {{ label: {}, perReplica: {per_replica} }},\n", to_json(label))
     });
     let text = format!(
         "// Generated from crate/sim/src/scenario/action by `RECORD=1 cargo test --lib reference`.

@@ -1,7 +1,7 @@
 //! Checks that `web/docs/scenarios.md` and `web/docs/scenario.schema.json` match the declared settings and
 //! cover everything that the reader knows.
 
-use crate::json::{Json, plain, written};
+use crate::json::{Json, plain, to_json};
 use crate::kv::Op;
 use crate::scenario::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
 use crate::scenario::{Defence, Scenario};
@@ -218,9 +218,9 @@ fn table_of_settings() -> String {
 
 /// A key with its schema and description.
 fn described(key: &str, schema: &str, what: &str) -> String {
-    let said = written(&unmarked(what.trim_start()));
+    let said = to_json(&unmarked(what.trim_start()));
     let schema = schema.strip_suffix('}').expect("it is an object");
-    format!("{}: {schema}, \"description\": {said} }}", written(key))
+    format!("{}: {schema}, \"description\": {said} }}", to_json(key))
 }
 
 fn schema_of(kind: Kind) -> String {
