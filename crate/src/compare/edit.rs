@@ -1,6 +1,6 @@
 //! Gives the varied key one of its values.
 
-use crate::json::{BadInput, Item, Json, Unit};
+use crate::json::{BadInput, Json, JsonCursor, Unit};
 use crate::raft::Micros;
 
 use super::json_path::{get, items, list_of, pairs, remove, replica_named, replicas_in, set, text, texts};
@@ -58,7 +58,7 @@ fn unknown_key(source: &Source, key: &str) -> BadInput {
 
 fn set_raft(source: &mut Source, name: &Json, notes: &mut Vec<String>) -> Result<(), BadInput> {
     let choice = RaftChoice::named(text(Some(name)))
-        .ok_or_else(|| Item::root(name, "vary").refused("paper or etcd"))?;
+        .ok_or_else(|| JsonCursor::root(name, "vary").refused("paper or etcd"))?;
 
     for (section, settings) in pairs(Some(&choice.settings())) {
         for (key, value) in pairs(Some(settings)) {
@@ -161,12 +161,12 @@ fn set_in_action(source: &mut Source, rest: &str, value: &Json) -> Result<(), Ba
     };
 
     let index = source.steps[nth].index;
-    let item = Item::root(value, "vary");
+    let cursor = JsonCursor::root(value, "vary");
     match path[1..] {
-        [] if item.flag()? => {}
+        [] if cursor.flag()? => {}
         [] => drop(source.steps.remove(nth)),
         ["at_ms"] => {
-            source.steps[nth].at = item.time(Unit::MS, Micros::ZERO, MAX_TIME)?;
+            source.steps[nth].at = cursor.time(Unit::MS, Micros::ZERO, MAX_TIME)?;
             source.steps.sort_by_key(|step| step.at);
         }
         _ => {
@@ -230,7 +230,7 @@ fn connects(link: &Json, one: &str, other: &str) -> bool {
 fn set_region(source: &mut Source, member: &str, region: &Json) -> Result<(), BadInput> {
     let wanted = text(Some(region));
     if !source.regions().contains(&wanted) {
-        return Err(Item::root(region, "vary").refused("one of the scenario's regions"));
+        return Err(JsonCursor::root(region, "vary").refused("one of the scenario's regions"));
     }
 
     for (name, members) in pairs(source.file.clone().get("regions")) {

@@ -1,6 +1,6 @@
 //! Changes the number of replicas or clients.
 
-use crate::json::{BadInput, Item, Json};
+use crate::json::{BadInput, Json, JsonCursor};
 use crate::raft::{NodeId, NodeSet};
 use crate::scenario::{MAX_REPLICAS, clients};
 
@@ -12,7 +12,7 @@ use super::variation::json_number;
 pub fn set_voters(source: &mut Source, value: &Json, notes: &mut Vec<String>) -> Result<(), BadInput> {
     let spares = NodeSet::first(source.names.len() as u8).without(source.voters);
     let max = u64::from(MAX_REPLICAS) - spares.len() as u64;
-    let count = Item::root(value, "vary").whole(1, max)? as u8;
+    let count = JsonCursor::root(value, "vary").whole(1, max)? as u8;
 
     let mut regions: Vec<(String, Json)> = pairs(source.file.get("regions")).to_vec();
     let voters_in =
@@ -102,7 +102,7 @@ fn rename_in_settings(file: &mut Json, rename: &dyn Fn(&Json) -> Option<Json>, n
 }
 
 pub fn set_clients(source: &mut Source, value: &Json) -> Result<(), BadInput> {
-    let count = clients(Item::root(value, "vary"))?;
+    let count = clients(JsonCursor::root(value, "vary"))?;
     set(&mut source.file, &["clients"], value.clone());
 
     let exists =

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::json::{BadInput, Item, Json, to_json};
+use crate::json::{BadInput, Json, JsonCursor, to_json};
 
 use super::authoring::{ToProve, ToSeal, ToUnseal};
 use super::page::{AttemptCache, Draft, ROOT, Salted, judged, list, open, progress, refuse, submit};
@@ -32,7 +32,7 @@ enum Request {
 /// If the question or its exercise is invalid: what is wrong, and where.
 pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String, BadInput> {
     let json = Json::parse_any_length(question)?;
-    let root = Item::root(&json, ROOT);
+    let root = JsonCursor::root(&json, ROOT);
     let mut object = root.object()?;
     Ok(match object.need("ask")?.derived()? {
         Request::List => to_json(&list()),

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::json::{BadInput, Item, Json};
+use crate::json::{BadInput, Json, JsonCursor};
 use crate::raft::NodeId;
 use crate::sim::{Action, TimedAction};
 
@@ -214,7 +214,7 @@ impl Judgement {
             return Ok(Vec::new());
         }
 
-        let answers = answers::read(questions, Item::root(json, "hand-in"))
+        let answers = answers::read(questions, JsonCursor::root(json, "hand-in"))
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
         let is_changed =
             |question: &&_| !matches!(version, Version::Same) && !answers::was_asked(question, json);

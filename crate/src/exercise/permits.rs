@@ -213,7 +213,7 @@ pub(super) fn millis(time: Micros) -> String {
 mod tests {
     use proptest::prelude::*;
 
-    use crate::json::{Item, Json};
+    use crate::json::{Json, JsonCursor};
     use crate::scenario::{ClusterSize, read_timed_actions};
 
     use super::*;
@@ -222,7 +222,7 @@ mod tests {
     fn refusal(permits: &Permits, actions: &[String]) -> Option<Refusal> {
         let timed = |action: &String| {
             let json = Json::parse(&format!(r#"{{ "at_ms": 1, {action} }}"#)).expect("it is JSON");
-            read_timed_actions(Item::root(&json, "action"), ClusterSize { replicas: 4, clients: 1 })
+            read_timed_actions(JsonCursor::root(&json, "action"), ClusterSize { replicas: 4, clients: 1 })
                 .expect("it is right")
         };
         let budget = Budget { actions: 9, time: Micros(1_000) };

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::de::DeserializeOwned;
 
-use crate::json::{BadInput, Item, Json, to_json};
+use crate::json::{BadInput, Json, JsonCursor, to_json};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleQuestion};
 use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
@@ -58,7 +58,7 @@ impl SingleQuestion {
             Some(Json::Text(kind)) if kind == WHAT_IF => change,
             _ => return Ok(None),
         };
-        let mut object = Item::root(&json, "task").object()?;
+        let mut object = JsonCursor::root(&json, "task").object()?;
         let id = fields::id(object.need("id")?)?;
         object.need("title")?.text(400)?;
         let version = object.need("version")?;
@@ -113,7 +113,7 @@ fn answer_in<T: DeserializeOwned>(json: &Json) -> Result<Option<T>, BadInput> {
 
 /// What is asked, as text for the digest, and the subject.
 fn drawing(json: &Json) -> Result<(String, Subject), BadInput> {
-    let mut object = Item::root(json, "task").object()?;
+    let mut object = JsonCursor::root(json, "task").object()?;
     let question: PuzzleQuestion = object.need("question")?.derived()?;
     let logs = object.need("logs")?.text(LONGEST_LOGS)?;
     let solved = puzzle::pose(&puzzle::read(logs)?, question)?;
@@ -122,7 +122,7 @@ fn drawing(json: &Json) -> Result<(String, Subject), BadInput> {
 
 /// The digest leaves out the teacher's run, because another search may find another one.
 fn change(json: &Json) -> Result<(String, Subject), BadInput> {
-    let task: WhatIfTask = Item::root(json, "task").object()?.need("task")?.derived()?;
+    let task: WhatIfTask = JsonCursor::root(json, "task").object()?.need("task")?.derived()?;
     what_if::describe(&task)?;
     let asked = to_json(&(&task.question, task.evidence.as_ref().map(|game| &game.change)));
     Ok((asked, Subject::WhatIf(task)))

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use crate::json::derived::prose;
-use crate::json::{BadInput, Item, Json, Object, Unit, to_json};
+use crate::json::{BadInput, Json, JsonCursor, Object, Unit, to_json};
 use crate::raft::{Micros, Rule};
 use crate::scenario::{ClusterSize, election_timeout, heartbeat, read_timed_actions, rule};
 use crate::sim::TimedAction;
@@ -110,7 +110,7 @@ impl Envelope {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(json: &Json) -> Result<Self, BadInput> {
-        let root = Item::root(json, "hand-in");
+        let root = JsonCursor::root(json, "hand-in");
         // The version comes first, since another format may have other keys.
         root.object()?.need("hand_in")?.whole(1, FORMAT)?;
         let Header { exercise, version, unordered, engine, student_name, draw, seed, claim, trace } =
@@ -134,7 +134,7 @@ impl Work {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(json: &Json, name: &'static str, exercise: &Exercise) -> Result<Self, BadInput> {
-        let mut object = Item::root(json, name).object()?;
+        let mut object = JsonCursor::root(json, name).object()?;
         Ok(match &exercise.task {
             Task::Predict(_) => Self::Answers(answers(&mut object)?),
             Task::Tune(_) => Self::Settings(settings(object.need("settings")?)?),
@@ -163,7 +163,7 @@ fn actions(object: &mut Object<'_>, size: ClusterSize) -> Result<Vec<TimedAction
         return Err(list.error(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
     }
     let actions: Vec<TimedAction> =
-        items.map(|item| read_timed_actions(item, size)).collect::<Result<_, _>>()?;
+        items.map(|cursor| read_timed_actions(cursor, size)).collect::<Result<_, _>>()?;
     Ok(crate::scenario::in_order(actions))
 }
 
@@ -172,15 +172,15 @@ fn answers(object: &mut Object<'_>) -> Result<Vec<(String, String)>, BadInput> {
     Ok(answers.into_iter().take(MAX_ANSWERS).map(|one| (one.question, one.answer)).collect())
 }
 
-fn settings(item: Item<'_>) -> Result<Chosen, BadInput> {
-    let mut object = item.object()?;
+fn settings(cursor: JsonCursor<'_>) -> Result<Chosen, BadInput> {
+    let mut object = cursor.object()?;
     let mut chosen = Chosen {
         election_timeout: election_timeout(object.need("election_timeout_ms")?)?,
         heartbeat: heartbeat(object.need("heartbeat_ms")?)?,
         switches: Vec::new(),
     };
     for switch in Switch::ALL {
-        chosen.switches.extend(object.read(switch.name(), Item::flag)?.map(|on| (switch, on)));
+        chosen.switches.extend(object.read(switch.name(), JsonCursor::flag)?.map(|on| (switch, on)));
     }
     object.finish()?;
     Ok(chosen)
@@ -193,13 +193,13 @@ pub(super) fn completed(exercise: &Exercise, done: &Json, name: &'static str) ->
         return Ok(done.clone());
     }
 
-    let root = Item::root(done, name);
+    let root = JsonCursor::root(done, name);
     let mut actions = Json::List(Vec::new());
     let mut until = exercise.task.start().unwrap_or_default();
     if questions.has_goal() {
         actions = done.get("actions").cloned().unwrap_or(actions);
         // The student may have rewound the run to look at its past.
-        let shown = root.object()?.read("until_ms", |item| item.time(Unit::MS, Micros::ZERO, LATEST))?;
+        let shown = root.object()?.read("until_ms", |cursor| cursor.time(Unit::MS, Micros::ZERO, LATEST))?;
         until = until.max(shown.unwrap_or_default());
     }
 

@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::json::{BadInput, Item, Json, plain};
+use crate::json::{BadInput, Json, JsonCursor, plain};
 
 /// Converts a value to a JavaScript object.
 pub(super) fn shown<T: Tsify + Serialize>(view: &T) -> Result<Ts<T>, JsValue> {
@@ -28,7 +28,7 @@ pub(super) fn json(value: &JsValue) -> Result<Json, JsValue> {
 
 /// Reads an object. The places of errors begin with `name`.
 pub(super) fn object<T: Tsify + DeserializeOwned>(value: &Ts<T>, name: &'static str) -> Result<T, JsValue> {
-    Item::root(&json(&value.js_value())?, name).derived().map_err(refusal)
+    JsonCursor::root(&json(&value.js_value())?, name).derived().map_err(refusal)
 }
 
 /// Reads a value that the core itself has written, perhaps in another worker.
@@ -39,7 +39,7 @@ pub(super) fn internal<T: Tsify + DeserializeOwned>(value: &Ts<T>) -> Result<T, 
 /// Reads a string that names a variant of an enum.
 pub(super) fn variant<T: Tsify + DeserializeOwned>(value: &Ts<T>, name: &'static str) -> Result<T, JsValue> {
     let word = value.js_value().as_string().map_or(Json::Null, Json::Text);
-    Item::root(&word, name).derived().map_err(refusal)
+    JsonCursor::root(&word, name).derived().map_err(refusal)
 }
 
 /// Reads a JavaScript number as an integer from 0 to 2^53 − 1.

@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::json::Item;
+use crate::json::JsonCursor;
 use crate::raft::{Rule, Rules};
 use crate::scenario::{self};
 use crate::search::explore::{self, Bounds, ExploreReport};
@@ -53,7 +53,7 @@ impl Explorer {
         megabytes: u32,
     ) -> Result<Self, JsValue> {
         let mut rules = Rules::default();
-        for name in Item::root(&json(rules_off)?, "rules_off").items().map_err(refusal)? {
+        for name in JsonCursor::root(&json(rules_off)?, "rules_off").items().map_err(refusal)? {
             rules = rules.without(scenario::rule(name).map_err(refusal)?);
         }
         explore::Explorer::new(object(bounds, "bounds")?, rules, megabytes).map(Self).map_err(refusal)

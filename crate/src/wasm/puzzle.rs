@@ -3,7 +3,7 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::json::Item;
+use crate::json::JsonCursor;
 use crate::puzzle::{
     self, GeneratedPuzzle, Puzzle, PuzzleAnswer, PuzzleAnswers, PuzzleGame, PuzzleGrade, PuzzleLimits,
     PuzzleMove, PuzzleQuestion, PuzzleRun, PuzzleSpec,
@@ -60,7 +60,7 @@ pub fn play_puzzle(
     puzzle: &Ts<Puzzle>,
     #[wasm_bindgen(unchecked_param_type = "readonly PuzzleMove[]")] moves: &JsValue,
 ) -> Result<Ts<PuzzleGame>, JsValue> {
-    let moves: Vec<PuzzleMove> = Item::root(&json(moves)?, "moves").derived().map_err(refusal)?;
+    let moves: Vec<PuzzleMove> = JsonCursor::root(&json(moves)?, "moves").derived().map_err(refusal)?;
     shown(&puzzle::play(&object(puzzle, "puzzle")?, &moves).map_err(refusal)?)
 }
 

@@ -1,7 +1,7 @@
 //! Helpers for these tests.
 
 use raft_playground::cs3700::wire::AddressBook;
-use raft_playground::json::{Item, Json};
+use raft_playground::json::{Json, JsonCursor};
 use raft_playground::standalone::StandaloneReplica;
 use serde_json::{Value, json};
 
@@ -28,7 +28,8 @@ pub(crate) fn member(id: &str, more: &Value) -> StandaloneReplica {
 pub(crate) fn book(id: &str) -> AddressBook {
     let value = |json: Value| Json::parse(&json.to_string()).expect("it is JSON");
     let (me, peers) = (value(json!(id)), value(options(id, &json!({}))["peers"].clone()));
-    AddressBook::read(Item::root(&me, "id"), Item::root(&peers, "peers")).expect("the addresses are good")
+    AddressBook::read(JsonCursor::root(&me, "id"), JsonCursor::root(&peers, "peers"))
+        .expect("the addresses are good")
 }
 
 /// A value as the tests look at it.

@@ -3,7 +3,7 @@
 //! One key is ours: `"grader": 1` runs the test with version 1 of the grader ([`GraderVersion`]). The page adds it when
 //! it opens a link or file that was made with that version, so that the run replays as it did.
 
-use crate::json::{BadInput, Item, Json, Object, Unit, plain};
+use crate::json::{BadInput, Json, JsonCursor, Object, Unit, plain};
 use crate::raft::Micros;
 use crate::scenario::{
     self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, TimedAction, Workload, cs3700_event,
@@ -85,7 +85,7 @@ impl TestFile {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn from_json(json: &Json) -> Result<Self, BadInput> {
-        let mut object = Item::root(json, "test").object()?;
+        let mut object = JsonCursor::root(json, "test").object()?;
         let mut warnings = Vec::new();
         let mut scenario = read_run(&mut object)?;
         let bounds = match object.object("tests")? {
@@ -95,11 +95,11 @@ impl TestFile {
         if let Some(events) = object.get("events") {
             scenario.script = read_events(events, &scenario.workload, &mut warnings)?;
         }
-        if let Some(item) = object.get(MISPLACED) {
+        if let Some(cursor) = object.get(MISPLACED) {
             warnings.push(format!(
                 "{}: the grader does not look for this key at the top level, so its {} is ignored and {} applies",
-                item.place(),
-                item.shown(),
+                cursor.place(),
+                cursor.shown(),
                 plain(bounds.ungenerated_gets),
             ));
         }
@@ -117,7 +117,7 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
     let replicas = object.need("replicas")?.whole(3, scenario::MAX_REPLICAS.into())? as u8;
     let requests = object.need("requests")?.whole(0, MAX_PACKETS)?;
     let mut wait = |key, default| match object.get(key) {
-        Some(item) => item.time(Unit::S, Micros::ZERO, lifetime),
+        Some(cursor) => cursor.time(Unit::S, Micros::ZERO, lifetime),
         None => Ok(Micros::from_millis(default)),
     };
     let start_wait = wait("start_wait", 5_000)?;
@@ -125,7 +125,7 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
     let mix = object.read("mix", scenario::share)?.unwrap_or(0.8);
     let loss = object.read("drops", scenario::share)?.unwrap_or(0.0);
     let max_packets = match object.get("max_packets") {
-        Some(item) => item.whole(requests, MAX_PACKETS)?,
+        Some(cursor) => cursor.whole(requests, MAX_PACKETS)?,
         None => default_max_packets(requests)?,
     };
     let mut scenario = Scenario {
@@ -154,7 +154,7 @@ fn default_max_packets(requests: u64) -> Result<u64, BadInput> {
 }
 
 fn read_events(
-    events: Item<'_>,
+    events: JsonCursor<'_>,
     workload: &Workload,
     warnings: &mut Vec<String>,
 ) -> Result<Vec<TimedAction>, BadInput> {
@@ -163,8 +163,8 @@ fn read_events(
         Workload::Steady { .. } => (Micros::ZERO, Micros::ZERO),
     };
     let mut script = Vec::new();
-    for item in events.items()? {
-        let mut object = item.object()?;
+    for cursor in events.items()? {
+        let mut object = cursor.object()?;
         let kind = object.need("type")?;
         let Some(event) = kind.word().and_then(cs3700_event) else {
             return Err(kind.refused("kill_leader, kill_non_leader, part_easy, part_hard or part_end"));
@@ -193,8 +193,8 @@ fn read_bounds(mut tests: Object<'_>, warnings: &mut Vec<String>) -> Result<Boun
     Ok(bounds)
 }
 
-fn read_tiers(item: Item<'_>) -> Result<Tiers, BadInput> {
-    let tiers = item.exactly::<3>("a list of three bounds: bonus, full, partial")?;
+fn read_tiers(cursor: JsonCursor<'_>) -> Result<Tiers, BadInput> {
+    let tiers = cursor.exactly::<3>("a list of three bounds: bonus, full, partial")?;
     let mut bounds = Tiers::default();
     for (bound, tier) in bounds.iter_mut().zip(&tiers) {
         *bound = tier.number(0.0, 1e9)?;

@@ -4,7 +4,7 @@
 //! and may send anything to other replicas. All else counts as incorrect. The grader accepts any four hex digits as an
 //! address, but compares them character by character with the addresses that it has given out.
 
-use crate::json::{BadInput, Item, Json};
+use crate::json::{BadInput, Json, JsonCursor};
 use crate::raft::{NodeId, NodeSet};
 use crate::scenario::{Address, ClientId};
 use crate::sim::network::envelope::{Reply, RequestId};
@@ -81,7 +81,7 @@ impl Taken {
     }
 
     fn from_json(json: &Json, participants: Participants) -> Result<Self, BadInput> {
-        let mut object = Item::root(json, "datagram").object()?;
+        let mut object = JsonCursor::root(json, "datagram").object()?;
         let (src, dst) = (object.need("src")?, object.need("dst")?);
         let (leader, kind) = (object.need("leader")?, object.need("type")?);
         for address in [leader, dst, src] {
@@ -89,13 +89,13 @@ impl Taken {
                 return Err(address.refused("four hex digits"));
             }
         }
-        let replica = |item: Item<'_>| match whose(item, participants) {
+        let replica = |cursor: JsonCursor<'_>| match whose(cursor, participants) {
             Some(Address::Replica(id)) => Some(id),
             _ => None,
         };
         let is_hello = kind.word() == Some("hello");
-        let odd_address = |item: Item<'_>, is_right: bool, usual: &str| {
-            (!is_right).then(|| item.error(format!("{} passes, but {usual} is usual", item.shown())))
+        let odd_address = |cursor: JsonCursor<'_>, is_right: bool, usual: &str| {
+            (!is_right).then(|| cursor.error(format!("{} passes, but {usual} is usual", cursor.shown())))
         };
         let odd = odd_address(src, replica(src).is_some(), "the address of the replica itself")
             .or_else(|| {
@@ -109,7 +109,7 @@ impl Taken {
                 let reply = match kind.word() {
                     // Answers to gets have a value. If it is missing, it counts as empty.
                     Some("ok") => {
-                        let value = object.get("value").and_then(Item::word).unwrap_or_default();
+                        let value = object.get("value").and_then(JsonCursor::word).unwrap_or_default();
                         Reply::Ok(Some(value.into()))
                     }
                     Some("fail") => Reply::Fail,
@@ -143,12 +143,12 @@ fn passes_for_address(text: &str) -> bool {
         && digits.split('_').all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
-fn whose(item: Item<'_>, participants: Participants) -> Option<Address> {
-    item.word().and_then(WireAddress::parse).and_then(|address| participants.whose(address))
+fn whose(cursor: JsonCursor<'_>, participants: Participants) -> Option<Address> {
+    cursor.word().and_then(WireAddress::parse).and_then(|address| participants.whose(address))
 }
 
-fn is_nobody(item: Item<'_>) -> bool {
-    item.word().and_then(WireAddress::parse) == Some(WireAddress::NOBODY)
+fn is_nobody(cursor: JsonCursor<'_>) -> bool {
+    cursor.word().and_then(WireAddress::parse) == Some(WireAddress::NOBODY)
 }
 
 /// The id of a request on the wire (MID). It starts with the address of the client.

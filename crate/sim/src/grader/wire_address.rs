@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::json::{BadInput, Item};
+use crate::json::{BadInput, JsonCursor};
 use crate::raft::NodeId;
 use crate::scenario::{Address, ClientId};
 
@@ -18,9 +18,9 @@ impl WireAddress {
     ///
     /// # Errors
     /// If it is not one.
-    pub fn read(item: Item<'_>) -> Result<Self, BadInput> {
-        let address = item.word().and_then(Self::parse).filter(|&address| address != Self::NOBODY);
-        address.ok_or_else(|| item.refused("four uppercase hex digits, but not FFFF"))
+    pub fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
+        let address = cursor.word().and_then(Self::parse).filter(|&address| address != Self::NOBODY);
+        address.ok_or_else(|| cursor.refused("four uppercase hex digits, but not FFFF"))
     }
 
     /// Parses an address.

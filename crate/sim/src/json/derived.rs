@@ -1,7 +1,7 @@
 //! Reads machine-written formats with serde's derives.
 //!
-//! serde's own errors have a line and a column at best. Reading from an [`Item`] gives them the places and the wording
-//! of all other refusals: `hand-in.claim[2]: 5 is not allowed: expected true or false`.
+//! serde's own errors have a line and a column at best. Reading from a [`JsonCursor`] gives them the places and the
+//! wording of all other refusals: `hand-in.claim[2]: 5 is not allowed: expected true or false`.
 
 use std::fmt;
 
@@ -9,36 +9,36 @@ use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, Expected, Unexpected, Visitor};
 use serde::{Deserialize, forward_to_deserialize_any};
 
-use super::{BadInput, GREATEST_INTEGER, Item, Json, shown};
+use super::{BadInput, GREATEST_INTEGER, Json, JsonCursor, shown};
 
-impl Item<'_> {
+impl JsonCursor<'_> {
     /// Reads the value as a `T`.
     pub fn derived<T: DeserializeOwned>(self) -> Result<T, BadInput> {
-        T::deserialize(Reader { item: self, tag: None }).map_err(|error| error.at(self))
+        T::deserialize(Reader { cursor: self, tag: None }).map_err(|error| error.at(self))
     }
 
     /// Reads an object as an enum with struct variants. The key `tag` names the variant, and unknown keys are refused.
     ///
     /// `#[serde(tag = "…")]` would copy the keys into a buffer first, and so lose their places.
     pub fn tagged<T: DeserializeOwned>(self, tag: &'static str) -> Result<T, BadInput> {
-        T::deserialize(Reader { item: self, tag: Some(tag) }).map_err(|error| error.at(self))
+        T::deserialize(Reader { cursor: self, tag: Some(tag) }).map_err(|error| error.at(self))
     }
 }
 
 /// For `deserialize_with`: reads a single value with a reader of scenario files, which checks its limits.
 pub fn checked<'de, D: Deserializer<'de>, T, U: From<T>>(
     deserializer: D,
-    read: impl FnOnce(Item<'_>) -> Result<T, BadInput>,
+    read: impl FnOnce(JsonCursor<'_>) -> Result<T, BadInput>,
 ) -> Result<U, D::Error> {
     let json = Json::deserialize(deserializer)?;
-    read(Item::root(&json, "")).map(U::from).map_err(|bad| de::Error::custom(&bad.message))
+    read(JsonCursor::root(&json, "")).map(U::from).map_err(|bad| de::Error::custom(&bad.message))
 }
 
 /// For `deserialize_with`: a string of at most `MAX_CHARACTERS` characters.
 pub fn prose<'de, D: Deserializer<'de>, T: From<String>, const MAX_CHARACTERS: usize>(
     text: D,
 ) -> Result<T, D::Error> {
-    checked(text, |item| super::prose(item, MAX_CHARACTERS))
+    checked(text, |cursor| super::prose(cursor, MAX_CHARACTERS))
 }
 
 /// An error on its way out of a derived reader. The innermost value that it passes becomes its place.
@@ -52,11 +52,11 @@ enum Error {
 }
 
 impl Error {
-    fn at(self, item: Item<'_>) -> BadInput {
+    fn at(self, cursor: JsonCursor<'_>) -> BadInput {
         match self {
-            Self::Allowed(allowed) => item.refused(&allowed),
-            Self::Message(message) => item.error(message),
-            Self::Missing(key) => BadInput::missing(item.place(), key),
+            Self::Allowed(allowed) => cursor.refused(&allowed),
+            Self::Message(message) => cursor.error(message),
+            Self::Missing(key) => BadInput::missing(cursor.place(), key),
             Self::Placed(bad) => bad,
         }
     }
@@ -115,20 +115,20 @@ impl de::Error for Error {
 
 #[derive(Clone, Copy)]
 struct Reader<'a> {
-    item: Item<'a>,
+    cursor: JsonCursor<'a>,
     /// The key that names the variant, if the value is a tagged enum.
     tag: Option<&'static str>,
 }
 
-fn read<'de, S: DeserializeSeed<'de>>(seed: S, item: Item<'_>) -> Result<S::Value, Error> {
-    Ok(seed.deserialize(Reader { item, tag: None }).map_err(|error| error.at(item))?)
+fn read<'de, S: DeserializeSeed<'de>>(seed: S, cursor: JsonCursor<'_>) -> Result<S::Value, Error> {
+    Ok(seed.deserialize(Reader { cursor, tag: None }).map_err(|error| error.at(cursor))?)
 }
 
 impl<'de> Deserializer<'de> for Reader<'_> {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        match self.item.json() {
+        match self.cursor.json() {
             Json::Null => visitor.visit_unit(),
             Json::Flag(flag) => visitor.visit_bool(*flag),
             Json::Number(number) => number.deserialize_any(visitor).map_err(de::Error::custom),
@@ -139,27 +139,27 @@ impl<'de> Deserializer<'de> for Reader<'_> {
     }
 
     fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_bool(self.item.flag()?)
+        visitor.visit_bool(self.cursor.flag()?)
     }
 
     fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_u64(self.item.whole(0, GREATEST_INTEGER)?)
+        visitor.visit_u64(self.cursor.whole(0, GREATEST_INTEGER)?)
     }
 
     fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_str(self.item.text(usize::MAX)?)
+        visitor.visit_str(self.cursor.text(usize::MAX)?)
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        if self.item.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
+        if self.cursor.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_seq(Items(self.item.items_of_any_number()?))
+        visitor.visit_seq(Items(self.cursor.items_of_any_number()?))
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_map(Pairs { pairs: self.item.object()?.pairs(), value: self.item })
+        visitor.visit_map(Pairs { pairs: self.cursor.object()?.pairs(), value: self.cursor })
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -182,7 +182,7 @@ impl<'de> Deserializer<'de> for Reader<'_> {
 
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         // A derived enum would take a number as the index of a variant.
-        visitor.visit_str(self.item.word().unwrap_or_default())
+        visitor.visit_str(self.cursor.word().unwrap_or_default())
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
@@ -200,8 +200,8 @@ impl<'de> de::EnumAccess<'de> for Reader<'_> {
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self), Error> {
         let name = match self.tag {
-            Some(tag) => self.item.object()?.need(tag)?,
-            None => self.item,
+            Some(tag) => self.cursor.object()?.need(tag)?,
+            None => self.cursor,
         };
         Ok((read(seed, name)?, self))
     }
@@ -215,7 +215,7 @@ impl<'de> de::VariantAccess<'de> for Reader<'_> {
     }
 
     fn newtype_variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, Error> {
-        read(seed, self.item)
+        read(seed, self.cursor)
     }
 
     fn tuple_variant<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Error> {
@@ -227,7 +227,7 @@ impl<'de> de::VariantAccess<'de> for Reader<'_> {
         keys: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Error> {
-        let mut object = self.item.object()?;
+        let mut object = self.cursor.object()?;
         for key in self.tag.iter().chain(keys) {
             object.get(key);
         }
@@ -238,21 +238,21 @@ impl<'de> de::VariantAccess<'de> for Reader<'_> {
 
 struct Items<I>(I);
 
-impl<'de, 'a, I: Iterator<Item = Item<'a>>> de::SeqAccess<'de> for Items<I> {
+impl<'de, 'a, I: Iterator<Item = JsonCursor<'a>>> de::SeqAccess<'de> for Items<I> {
     type Error = Error;
 
     fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
-        self.0.next().map(|item| read(seed, item)).transpose()
+        self.0.next().map(|cursor| read(seed, cursor)).transpose()
     }
 }
 
 struct Pairs<'a, I> {
     pairs: I,
     /// The value of the key that was read last.
-    value: Item<'a>,
+    value: JsonCursor<'a>,
 }
 
-impl<'de, 'a, I: Iterator<Item = (&'a str, Item<'a>)>> de::MapAccess<'de> for Pairs<'a, I> {
+impl<'de, 'a, I: Iterator<Item = (&'a str, JsonCursor<'a>)>> de::MapAccess<'de> for Pairs<'a, I> {
     type Error = Error;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
@@ -295,7 +295,9 @@ mod tests {
     }
 
     fn order(text: &str) -> Result<Order, String> {
-        Item::root(&Json::parse(text).expect("it is JSON"), "order").derived().map_err(|bad| bad.to_string())
+        JsonCursor::root(&Json::parse(text).expect("it is JSON"), "order")
+            .derived()
+            .map_err(|bad| bad.to_string())
     }
 
     #[test]
@@ -336,6 +338,6 @@ mod tests {
     fn copies_json_with_its_keys_in_order() {
         let json = Json::parse(r#"{"b": [null, true, -1, 1.5, 18446744073709551615], "a": {"c": "d"}}"#);
         let json = json.expect("it is JSON");
-        assert_eq!(Item::root(&json, "").derived(), Ok(json.clone()));
+        assert_eq!(JsonCursor::root(&json, "").derived(), Ok(json.clone()));
     }
 }

@@ -10,7 +10,7 @@ mod value;
 mod write;
 
 pub use bad_input::BadInput;
-pub use read::{GREATEST_INTEGER, Item, Object, Unit, prose};
+pub use read::{GREATEST_INTEGER, JsonCursor, Object, Unit, prose};
 pub use value::Json;
 pub(crate) use write::{Record, list, shown};
 pub use write::{millis, plain, to_json};

@@ -37,14 +37,14 @@ impl Unit {
 
 /// A value in a file. Its place is only looked up when there is an error to report.
 #[derive(Clone, Copy)]
-pub struct Item<'a> {
+pub struct JsonCursor<'a> {
     value: &'a Json,
     root: &'a Json,
     /// The name of the root, which places begin with.
     name: &'static str,
 }
 
-impl<'a> Item<'a> {
+impl<'a> JsonCursor<'a> {
     /// The root of a file. Places begin with `name`.
     #[must_use]
     pub const fn root(root: &'a Json, name: &'static str) -> Self {
@@ -244,7 +244,7 @@ impl<'a> Item<'a> {
 
 /// An object, and the keys that were read so far.
 pub struct Object<'a> {
-    item: Item<'a>,
+    item: JsonCursor<'a>,
     pairs: &'a [(String, Json)],
     known: Vec<&'static str>,
 }
@@ -254,9 +254,9 @@ pub struct Object<'a> {
 impl<'a> Object<'a> {
     /// The value of a key, if it is there.
     #[inline(never)]
-    pub fn get(&mut self, key: &'static str) -> Option<Item<'a>> {
+    pub fn get(&mut self, key: &'static str) -> Option<JsonCursor<'a>> {
         self.known.push(key);
-        self.item.value.get(key).map(|value| Item { value, ..self.item })
+        self.item.value.get(key).map(|value| JsonCursor { value, ..self.item })
     }
 
     /// The value of a required key.
@@ -264,7 +264,7 @@ impl<'a> Object<'a> {
     /// # Errors
     /// If it is missing.
     #[inline(never)]
-    pub fn need(&mut self, key: &'static str) -> Result<Item<'a>, BadInput> {
+    pub fn need(&mut self, key: &'static str) -> Result<JsonCursor<'a>, BadInput> {
         self.get(key).ok_or_else(|| BadInput::missing(self.item.place(), key))
     }
 
@@ -276,7 +276,7 @@ impl<'a> Object<'a> {
     pub fn read<T>(
         &mut self,
         key: &'static str,
-        read: fn(Item<'a>) -> Result<T, BadInput>,
+        read: fn(JsonCursor<'a>) -> Result<T, BadInput>,
     ) -> Result<Option<T>, BadInput> {
         self.get(key).map(read).transpose()
     }
@@ -290,7 +290,7 @@ impl<'a> Object<'a> {
         &mut self,
         target: &mut T,
         key: &'static str,
-        read: fn(Item<'a>) -> Result<T, BadInput>,
+        read: fn(JsonCursor<'a>) -> Result<T, BadInput>,
     ) -> Result<(), BadInput> {
         if let Some(value) = self.read(key, read)? {
             *target = value;
@@ -303,12 +303,12 @@ impl<'a> Object<'a> {
     /// # Errors
     /// If the value is not an object.
     pub fn object(&mut self, key: &'static str) -> Result<Option<Self>, BadInput> {
-        self.read(key, Item::object)
+        self.read(key, JsonCursor::object)
     }
 
     /// All keys and values, for an object whose keys are names.
-    pub fn pairs(self) -> impl Iterator<Item = (&'a str, Item<'a>)> {
-        self.pairs.iter().map(move |(key, value)| (key.as_str(), Item { value, ..self.item }))
+    pub fn pairs(self) -> impl Iterator<Item = (&'a str, JsonCursor<'a>)> {
+        self.pairs.iter().map(move |(key, value)| (key.as_str(), JsonCursor { value, ..self.item }))
     }
 
     fn unknown(&self) -> impl Iterator<Item = &'a String> {
@@ -346,13 +346,13 @@ impl<'a> Object<'a> {
 ///
 /// # Errors
 /// If it is not a string, or is too long.
-pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
-    let text = item.text(usize::MAX)?;
+pub fn prose(cursor: JsonCursor<'_>, max: usize) -> Result<String, BadInput> {
+    let text = cursor.text(usize::MAX)?;
     // A string has at least as many bytes as characters, and its byte length is free.
     if text.len() > max {
         let length = text.chars().count();
         if length > max {
-            return Err(item.error(format!("{length} characters are not allowed: at most {max}")));
+            return Err(cursor.error(format!("{length} characters are not allowed: at most {max}")));
         }
     }
     Ok(text.into())

@@ -3,7 +3,7 @@
 use crate::raft::Micros;
 
 use super::limits;
-use crate::json::{self, BadInput, Item, Object};
+use crate::json::{self, BadInput, JsonCursor, Object};
 
 /// The maximum number of captions.
 const MAX_CAPTIONS: usize = 50;
@@ -33,7 +33,7 @@ pub enum Cue {
 }
 
 /// Reads the captions, in the order in which they appear.
-pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
+pub(super) fn captions(list: JsonCursor<'_>) -> Result<Vec<Caption>, BadInput> {
     let items = list.items()?;
     if items.len() > MAX_CAPTIONS {
         let message = format!("{} captions are not allowed: at most {MAX_CAPTIONS}", items.len());
@@ -41,9 +41,9 @@ pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
     }
     let mut captions = Vec::new();
     let mut latest = Micros::ZERO;
-    for item in items {
-        let mut object = item.object()?;
-        let cue = cue(&mut object, item, &mut latest)?;
+    for cursor in items {
+        let mut object = cursor.object()?;
+        let cue = cue(&mut object, cursor, &mut latest)?;
         let text = json::prose(object.need("text")?, LONGEST_CAPTION)?;
         object.finish()?;
         captions.push(Caption { cue, text });
@@ -51,7 +51,7 @@ pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
     Ok(captions)
 }
 
-fn cue(object: &mut Object<'_>, caption: Item<'_>, latest: &mut Micros) -> Result<Cue, BadInput> {
+fn cue(object: &mut Object<'_>, caption: JsonCursor<'_>, latest: &mut Micros) -> Result<Cue, BadInput> {
     match (object.get("at_ms"), object.get("when")) {
         (Some(at), None) => {
             let time = limits::moment(at)?;
@@ -67,6 +67,6 @@ fn cue(object: &mut Object<'_>, caption: Item<'_>, latest: &mut Micros) -> Resul
 }
 
 /// Reads the text of a predicate.
-pub(super) fn predicate(item: Item<'_>) -> Result<String, BadInput> {
-    item.text(LONGEST_PREDICATE).map(str::to_owned)
+pub(super) fn predicate(cursor: JsonCursor<'_>) -> Result<String, BadInput> {
+    cursor.text(LONGEST_PREDICATE).map(str::to_owned)
 }

@@ -4,7 +4,7 @@ use crate::raft::Micros;
 
 use super::limits::{self, ClusterSize};
 use super::{Address, Layout, LinkSettings, Region, Site};
-use crate::json::{BadInput, Item, Object, Record, list, millis, plain, shown, to_json};
+use crate::json::{BadInput, JsonCursor, Object, Record, list, millis, plain, shown, to_json};
 
 const MAX_REGIONS: usize = 8;
 const MAX_NAME_LENGTH: usize = 24;
@@ -21,28 +21,28 @@ pub(super) fn read(
     let [regions, links, timeouts] = KEYS.map(|key| object.get(key));
     let mut layout = Layout::default();
 
-    if let Some(item) = regions {
-        read_regions(item, size, &mut layout)?;
+    if let Some(cursor) = regions {
+        read_regions(cursor, size, &mut layout)?;
         warnings.extend(place_unlisted(&mut layout, size));
     }
-    if let Some(item) = links {
-        read_links(item, size, &mut layout)?;
+    if let Some(cursor) = links {
+        read_links(cursor, size, &mut layout)?;
     }
-    if let Some(item) = timeouts {
-        read_timeouts(item, size, &mut layout)?;
+    if let Some(cursor) = timeouts {
+        read_timeouts(cursor, size, &mut layout)?;
     }
     Ok(layout)
 }
 
 #[inline(never)]
-fn read_regions(item: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
-    for (name, members) in item.object()?.pairs() {
-        let name = region_name(name, item)?;
+fn read_regions(cursor: JsonCursor<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
+    for (name, members) in cursor.object()?.pairs() {
+        let name = region_name(name, cursor)?;
         if layout.region_names().any(|other| other == name) {
-            return Err(item.error(format!("the region {} appears twice", shown(&name))));
+            return Err(cursor.error(format!("the region {} appears twice", shown(&name))));
         }
         if layout.regions.len() == MAX_REGIONS {
-            return Err(item.error(format!("too many regions: at most {MAX_REGIONS}")));
+            return Err(cursor.error(format!("too many regions: at most {MAX_REGIONS}")));
         }
 
         let mut region = Region { name, members: Vec::new(), is_isolated: false };
@@ -85,18 +85,18 @@ fn place_unlisted(layout: &mut Layout, size: ClusterSize) -> Option<String> {
 }
 
 #[inline(never)]
-fn read_links(links: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
-    for item in links.items()? {
-        let mut object = item.object()?;
+fn read_links(links: JsonCursor<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
+    for cursor in links.items()? {
+        let mut object = cursor.object()?;
         let link = link(&mut object, size)?;
         object.finish()?;
 
         for end in &link.between {
-            check_site(end, layout, item)?;
+            check_site(end, layout, cursor)?;
         }
         if layout.links.iter().any(|other| other.has_same_ends(&link)) {
             let [one, other] = &link.between;
-            return Err(item.error(format!("{one} and {other} already have a link, for both directions")));
+            return Err(cursor.error(format!("{one} and {other} already have a link, for both directions")));
         }
         layout.links.push(link);
     }
@@ -116,7 +116,7 @@ pub(super) fn link(object: &mut Object<'_>, size: ClusterSize) -> Result<LinkSet
 }
 
 #[inline(never)]
-fn read_timeouts(timeouts: Item<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
+fn read_timeouts(timeouts: JsonCursor<'_>, size: ClusterSize, layout: &mut Layout) -> Result<(), BadInput> {
     for (name, range) in timeouts.object()?.pairs() {
         let site = refuse_client(site_named(name, timeouts, size)?, timeouts)?;
         check_site(&site, layout, timeouts)?;
@@ -130,7 +130,7 @@ fn read_timeouts(timeouts: Item<'_>, size: ClusterSize, layout: &mut Layout) -> 
 }
 
 /// Checks a region's name. JavaScript would reorder keys that are numbers, so a name must not be one.
-fn region_name(name: &str, place: Item<'_>) -> Result<String, BadInput> {
+fn region_name(name: &str, place: JsonCursor<'_>) -> Result<String, BadInput> {
     let rule = if name.trim().is_empty() || name.chars().count() > MAX_NAME_LENGTH {
         format!("a name has 1 to {MAX_NAME_LENGTH} characters")
     } else if name.chars().any(char::is_control) {
@@ -146,24 +146,24 @@ fn region_name(name: &str, place: Item<'_>) -> Result<String, BadInput> {
     Err(place.error(format!("{} cannot be a region: {rule}", shown(&name))))
 }
 
-pub(super) fn region(item: Item<'_>) -> Result<String, BadInput> {
-    region_name(item.text(usize::MAX)?, item)
+pub(super) fn region(cursor: JsonCursor<'_>) -> Result<String, BadInput> {
+    region_name(cursor.text(usize::MAX)?, cursor)
 }
 
 /// A replica or a client.
-pub(super) fn member(item: Item<'_>, size: ClusterSize) -> Result<Address, BadInput> {
-    if item.word().is_some_and(|name| name.starts_with('C')) {
-        size.client(item).map(Address::from)
+pub(super) fn member(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Address, BadInput> {
+    if cursor.word().is_some_and(|name| name.starts_with('C')) {
+        size.client(cursor).map(Address::from)
     } else {
-        size.replica(item).map(Address::from)
+        size.replica(cursor).map(Address::from)
     }
 }
 
-fn site(item: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
-    site_named(item.text(usize::MAX)?, item, size)
+fn site(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Site, BadInput> {
+    site_named(cursor.text(usize::MAX)?, cursor, size)
 }
 
-fn site_named(name: &str, place: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
+fn site_named(name: &str, place: JsonCursor<'_>, size: ClusterSize) -> Result<Site, BadInput> {
     match Address::named(name) {
         None => region_name(name, place).map(Site::Region),
         Some(member) if size.members().any(|known| known == member) => Ok(Site::Member(member)),
@@ -171,11 +171,11 @@ fn site_named(name: &str, place: Item<'_>, size: ClusterSize) -> Result<Site, Ba
     }
 }
 
-pub(super) fn region_or_replica(item: Item<'_>, size: ClusterSize) -> Result<Site, BadInput> {
-    refuse_client(site(item, size)?, item)
+pub(super) fn region_or_replica(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Site, BadInput> {
+    refuse_client(site(cursor, size)?, cursor)
 }
 
-fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {
+fn refuse_client(site: Site, place: JsonCursor<'_>) -> Result<Site, BadInput> {
     if let Site::Member(Address::Client(client)) = site {
         return Err(place.error(format!("{client} is a client: expected a region or a replica")));
     }
@@ -183,7 +183,7 @@ fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {
 }
 
 /// Refuses a site that is an unknown region.
-pub(super) fn check_site(site: &Site, layout: &Layout, place: Item<'_>) -> Result<(), BadInput> {
+pub(super) fn check_site(site: &Site, layout: &Layout, place: JsonCursor<'_>) -> Result<(), BadInput> {
     let Some(name) = site.region() else { return Ok(()) };
     check_region(name, &layout.region_names().collect::<Vec<_>>()).map_err(|message| place.error(message))
 }

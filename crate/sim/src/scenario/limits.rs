@@ -5,7 +5,7 @@ use crate::raft::{Micros, NodeId, NodeSet, ReadWay, Rule};
 
 use super::settings::{ROWS, SettingType};
 use super::{Address, ClientId};
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Object, Unit, shown};
+use crate::json::{BadInput, GREATEST_INTEGER, JsonCursor, Object, Unit, shown};
 
 /// The latest moment of any run: more than eleven days.
 pub(super) const LATEST: Micros = Micros(1_000_000_000_000);
@@ -26,19 +26,19 @@ pub const MAX_TEXT_BYTES: usize = 10_000;
 ///
 /// # Errors
 /// If it is out of range.
-pub fn replicas(item: Item<'_>) -> Result<u8, BadInput> {
-    Ok(item.whole(1, MAX_REPLICAS.into())? as u8)
+pub fn replicas(cursor: JsonCursor<'_>) -> Result<u8, BadInput> {
+    Ok(cursor.whole(1, MAX_REPLICAS.into())? as u8)
 }
 
 /// Reads a list of replica names, or a count that means the first replicas.
-pub(super) fn voters(item: Item<'_>, replicas: u8) -> Result<NodeSet, BadInput> {
-    let voters = match item.whole(1, replicas.into()) {
+pub(super) fn voters(cursor: JsonCursor<'_>, replicas: u8) -> Result<NodeSet, BadInput> {
+    let voters = match cursor.whole(1, replicas.into()) {
         Ok(count) => NodeSet::first(count as u8),
-        Err(_) if item.items().is_ok() => ClusterSize { replicas, clients: 0 }.set(item)?,
+        Err(_) if cursor.items().is_ok() => ClusterSize { replicas, clients: 0 }.set(cursor)?,
         Err(_) => NodeSet::default(),
     };
     if voters.is_empty() {
-        return Err(item.refused(&format!("a list of replicas, or how many, 1 to {replicas}")));
+        return Err(cursor.refused(&format!("a list of replicas, or how many, 1 to {replicas}")));
     }
     Ok(voters)
 }
@@ -47,76 +47,76 @@ pub(super) fn voters(item: Item<'_>, replicas: u8) -> Result<NodeSet, BadInput> 
 ///
 /// # Errors
 /// If it is out of range.
-pub fn clients(item: Item<'_>) -> Result<u8, BadInput> {
-    Ok(item.whole(0, MAX_CLIENTS.into())? as u8)
+pub fn clients(cursor: JsonCursor<'_>) -> Result<u8, BadInput> {
+    Ok(cursor.whole(0, MAX_CLIENTS.into())? as u8)
 }
 
 /// The seed of a run.
 ///
 /// # Errors
 /// If it is not an integer that JavaScript can hold.
-pub fn seed(item: Item<'_>) -> Result<u64, BadInput> {
-    item.whole(0, GREATEST_INTEGER)
+pub fn seed(cursor: JsonCursor<'_>) -> Result<u64, BadInput> {
+    cursor.whole(0, GREATEST_INTEGER)
 }
 
-pub(super) fn moment(item: Item<'_>) -> Result<Micros, BadInput> {
-    item.time(Unit::MS, Micros::ZERO, LATEST)
+pub(super) fn moment(cursor: JsonCursor<'_>) -> Result<Micros, BadInput> {
+    cursor.time(Unit::MS, Micros::ZERO, LATEST)
 }
 
 /// Reads a single setting with the limits of its declaration.
-fn setting<T: SettingType>(item: Item<'_>, key: &str) -> Result<T, BadInput> {
+fn setting<T: SettingType>(cursor: JsonCursor<'_>, key: &str) -> Result<T, BadInput> {
     let row = ROWS.iter().find(|row| row.key == key);
-    let value = row.map(|row| row.kind.read(item)).transpose()?;
-    value.and_then(T::of).ok_or_else(|| item.refused(key))
+    let value = row.map(|row| row.kind.read(cursor)).transpose()?;
+    value.and_then(T::of).ok_or_else(|| cursor.refused(key))
 }
 
 /// The range of election timeouts.
 ///
 /// # Errors
 /// If it is not a range of times.
-pub fn election_timeout(item: Item<'_>) -> Result<(Micros, Micros), BadInput> {
-    setting(item, "election_timeout_ms")
+pub fn election_timeout(cursor: JsonCursor<'_>) -> Result<(Micros, Micros), BadInput> {
+    setting(cursor, "election_timeout_ms")
 }
 
 /// The range of a link's one-way latencies.
-pub(super) fn latency(item: Item<'_>) -> Result<(Micros, Micros), BadInput> {
-    setting(item, "latency_ms")
+pub(super) fn latency(cursor: JsonCursor<'_>) -> Result<(Micros, Micros), BadInput> {
+    setting(cursor, "latency_ms")
 }
 
 /// The time between two heartbeats.
 ///
 /// # Errors
 /// If it is not an allowed time.
-pub fn heartbeat(item: Item<'_>) -> Result<Micros, BadInput> {
-    setting(item, "heartbeat_ms")
+pub fn heartbeat(cursor: JsonCursor<'_>) -> Result<Micros, BadInput> {
+    setting(cursor, "heartbeat_ms")
 }
 
 /// How long a write takes on the disk of one replica.
-pub(super) fn sync(item: Item<'_>) -> Result<Micros, BadInput> {
-    setting(item, "sync_ms")
+pub(super) fn sync(cursor: JsonCursor<'_>) -> Result<Micros, BadInput> {
+    setting(cursor, "sync_ms")
 }
 
 /// Like `sync`, but `null` resets the disk to the default write time.
-pub(super) fn sync_or_as_all(item: Item<'_>) -> Result<Option<Micros>, BadInput> {
-    if item.is_null() { Ok(None) } else { sync(item).map(Some) }
+pub(super) fn sync_or_as_all(cursor: JsonCursor<'_>) -> Result<Option<Micros>, BadInput> {
+    if cursor.is_null() { Ok(None) } else { sync(cursor).map(Some) }
 }
 
 /// Reads per-replica write times such as `{ "S3": 40 }`, sorted by replica.
 pub(super) fn sync_of<Time>(
     disk: &mut Object<'_>,
     size: ClusterSize,
-    sync: impl Fn(Item<'_>) -> Result<Time, BadInput>,
+    sync: impl Fn(JsonCursor<'_>) -> Result<Time, BadInput>,
 ) -> Result<Vec<(NodeId, Time)>, BadInput> {
     let Some(own) = disk.object("sync_ms_of")? else { return Ok(Vec::new()) };
     let mut disks = Vec::new();
-    for (name, item) in own.pairs() {
+    for (name, cursor) in own.pairs() {
         let Some(id) = size.replica_named(name) else {
-            return Err(nobody(item, &shown(&name), "replica", 'S', size.replicas));
+            return Err(nobody(cursor, &shown(&name), "replica", 'S', size.replicas));
         };
         if disks.iter().any(|&(other, _)| other == id) {
-            return Err(item.error(format!("{id} is listed twice")));
+            return Err(cursor.error(format!("{id} is listed twice")));
         }
-        disks.push((id, sync(item)?));
+        disks.push((id, sync(cursor)?));
     }
     disks.sort_by_key(|&(id, _)| id);
     Ok(disks)
@@ -126,41 +126,41 @@ pub(super) fn sync_of<Time>(
 ///
 /// # Errors
 /// If it is not within 0 to 1.
-pub fn share(item: Item<'_>) -> Result<f64, BadInput> {
-    item.number(0.0, 1.0)
+pub fn share(cursor: JsonCursor<'_>) -> Result<f64, BadInput> {
+    cursor.number(0.0, 1.0)
 }
 
 /// How gets are answered.
 ///
 /// # Errors
 /// If it is not a known read mode.
-pub fn reads(item: Item<'_>) -> Result<ReadWay, BadInput> {
-    let named = |way: &ReadWay| Some(way.name()) == item.word();
-    ReadWay::ALL.into_iter().find(named).ok_or_else(|| item.refused("log, read_index or lease"))
+pub fn reads(cursor: JsonCursor<'_>) -> Result<ReadWay, BadInput> {
+    let named = |way: &ReadWay| Some(way.name()) == cursor.word();
+    ReadWay::ALL.into_iter().find(named).ok_or_else(|| cursor.refused("log, read_index or lease"))
 }
 
 /// How many sessions the store keeps open.
 ///
 /// # Errors
 /// If it is not a whole number from 1 to 1,000.
-pub fn sessions_kept(item: Item<'_>) -> Result<usize, BadInput> {
-    setting(item, "sessions_kept")
+pub fn sessions_kept(cursor: JsonCursor<'_>) -> Result<usize, BadInput> {
+    setting(cursor, "sessions_kept")
 }
 
 /// A key, or a value of the store.
-pub(super) fn stored(item: Item<'_>) -> Result<Text, BadInput> {
-    item.text(MAX_TEXT_BYTES).map(Text::from)
+pub(super) fn stored(cursor: JsonCursor<'_>) -> Result<Text, BadInput> {
+    cursor.text(MAX_TEXT_BYTES).map(Text::from)
 }
 
 /// A rule by its name.
 ///
 /// # Errors
 /// If no rule has that name.
-pub fn rule(item: Item<'_>) -> Result<Rule, BadInput> {
-    let named = |rule: &Rule| Some(rule.name()) == item.word();
+pub fn rule(cursor: JsonCursor<'_>) -> Result<Rule, BadInput> {
+    let named = |rule: &Rule| Some(rule.name()) == cursor.word();
     Rule::ALL.iter().copied().find(named).ok_or_else(|| {
         let names: Vec<_> = Rule::ALL.iter().map(|rule| rule.name()).collect();
-        item.error(format!("{} is not a rule: {}", item.shown(), names.join(", ")))
+        cursor.error(format!("{} is not a rule: {}", cursor.shown(), names.join(", ")))
     })
 }
 
@@ -184,9 +184,9 @@ impl ClusterSize {
     ///
     /// # Errors
     /// If no replica has that name.
-    pub fn replica(self, item: Item<'_>) -> Result<NodeId, BadInput> {
-        let named = item.word().and_then(|name| self.replica_named(name));
-        named.ok_or_else(|| nobody(item, &item.shown(), "replica", 'S', self.replicas))
+    pub fn replica(self, cursor: JsonCursor<'_>) -> Result<NodeId, BadInput> {
+        let named = cursor.word().and_then(|name| self.replica_named(name));
+        named.ok_or_else(|| nobody(cursor, &cursor.shown(), "replica", 'S', self.replicas))
     }
 
     fn replica_named(self, name: &str) -> Option<NodeId> {
@@ -197,12 +197,12 @@ impl ClusterSize {
     }
 
     /// A list of replicas, each named once.
-    pub(super) fn set(self, list: Item<'_>) -> Result<NodeSet, BadInput> {
+    pub(super) fn set(self, list: JsonCursor<'_>) -> Result<NodeSet, BadInput> {
         let mut set = NodeSet::default();
-        for item in list.items()? {
-            let id = self.replica(item)?;
+        for cursor in list.items()? {
+            let id = self.replica(cursor)?;
             if !set.insert(id) {
-                return Err(item.error(format!("{id} is listed twice")));
+                return Err(cursor.error(format!("{id} is listed twice")));
             }
         }
         Ok(set)
@@ -212,19 +212,19 @@ impl ClusterSize {
     ///
     /// # Errors
     /// If no client has that name.
-    pub fn client(self, item: Item<'_>) -> Result<ClientId, BadInput> {
-        match item.word().and_then(Address::named) {
+    pub fn client(self, cursor: JsonCursor<'_>) -> Result<ClientId, BadInput> {
+        match cursor.word().and_then(Address::named) {
             Some(Address::Client(id)) if id.0 < self.clients => Ok(id),
-            _ => Err(nobody(item, &item.shown(), "client", 'C', self.clients)),
+            _ => Err(nobody(cursor, &cursor.shown(), "client", 'C', self.clients)),
         }
     }
 }
 
-fn nobody(item: Item<'_>, who: &str, what: &str, letter: char, count: u8) -> BadInput {
+fn nobody(cursor: JsonCursor<'_>, who: &str, what: &str, letter: char, count: u8) -> BadInput {
     let names = match count {
         0 => "it has none".into(),
         1 => format!("only {letter}1"),
         _ => format!("{letter}1 to {letter}{count}"),
     };
-    item.error(format!("{who} is not a {what} of this cluster: {names}"))
+    cursor.error(format!("{who} is not a {what} of this cluster: {names}"))
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor};
 use crate::raft::{Invitation, InvitationRequest, LogIndex, Term};
 use crate::scenario::{self};
 
@@ -23,7 +23,7 @@ impl StandaloneReplica {
     /// # Errors
     /// If there is no such replica.
     pub fn new_invitation_request(&self, id: &str) -> Result<InvitationRequest, BadInput> {
-        self.book.read_replica(Item::root(&Json::Text(id.into()), "id")).map(InvitationRequest::new)
+        self.book.read_replica(JsonCursor::root(&Json::Text(id.into()), "id")).map(InvitationRequest::new)
     }
 
     /// Asks for an invitation: see [`Node::request_invitation`](crate::raft::Node::request_invitation). Handle the output even if there is no invitation yet.
@@ -51,9 +51,9 @@ impl StandaloneReplica {
     }
 }
 
-pub(super) fn read_join(item: Item<'_>) -> Result<Join, BadInput> {
+pub(super) fn read_join(cursor: JsonCursor<'_>) -> Result<Join, BadInput> {
     let mut object =
-        item.object().map_err(|_| item.refused("an invitation from the leader's requestInvitation()"))?;
+        cursor.object().map_err(|_| cursor.refused("an invitation from the leader's requestInvitation()"))?;
     let term = Term(object.need("term")?.whole(1, GREATEST_INTEGER)?);
     let index = LogIndex(object.need("index")?.whole(1, GREATEST_INTEGER)?);
     let sessions_kept = object.read("sessions_kept", scenario::sessions_kept)?;

@@ -12,7 +12,7 @@ mod options;
 use serde::Serialize;
 
 use crate::cs3700::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
-use crate::json::{BadInput, Item, Json, plain, to_json};
+use crate::json::{BadInput, Json, JsonCursor, plain, to_json};
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
 use crate::scenario::{GraderVersion, NetworkSettings, Revision};
@@ -137,7 +137,7 @@ impl StandaloneReplica {
             invited_sessions_kept,
             mut stored_sessions_kept,
             invitation,
-        } = Options::read(Item::root(&json, "options"), seed)?;
+        } = Options::read(JsonCursor::root(&json, "options"), seed)?;
 
         for (position, write) in writes.enumerate() {
             let in_write = durable.read_next(&write, &book).map_err(|bad| {
@@ -249,7 +249,7 @@ impl StandaloneReplica {
 
     fn hand_over(&mut self, to: &str, now: f64) -> Result<(), BadInput> {
         let now = moment(now, self.now)?;
-        let to = self.book.read_replica(Item::root(&Json::Text(to.into()), "to"))?;
+        let to = self.book.read_replica(JsonCursor::root(&Json::Text(to.into()), "to"))?;
         self.now = now;
         self.work(|replica, around| replica.transfer(to, around));
         Ok(())
@@ -264,7 +264,7 @@ impl StandaloneReplica {
     fn change(&mut self, configuration: &str, now: f64) -> Result<(), BadInput> {
         let now = moment(now, self.now)?;
         let json = Json::parse(configuration)?;
-        let mut object = Item::root(&json, "configuration").object()?;
+        let mut object = JsonCursor::root(&json, "configuration").object()?;
         let voters = object.need("voters")?;
         let learners = object.get("learners").map(|list| self.book.read_set(list)).transpose()?;
         let change = raft::Change::Configure {

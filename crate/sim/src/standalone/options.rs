@@ -1,7 +1,7 @@
 //! Reads the options with which a replica starts.
 
 use crate::cs3700::wire::{AddressBook, Durable};
-use crate::json::{BadInput, Item, Object};
+use crate::json::{BadInput, JsonCursor, Object};
 use crate::raft::{self, Invitation, Micros, Roster, Rules};
 use crate::scenario::{self, ClientSettings, Scenario};
 use crate::sim::ReplicaConfig;
@@ -21,8 +21,8 @@ pub(super) struct Options {
 }
 
 impl Options {
-    pub fn read(item: Item<'_>, seed: u64) -> Result<Self, BadInput> {
-        let mut object = item.object()?;
+    pub fn read(cursor: JsonCursor<'_>, seed: u64) -> Result<Self, BadInput> {
+        let mut object = cursor.object()?;
         let book = AddressBook::read(object.need("id")?, object.need("peers")?)?;
         let voters = object.get("voters").map(|list| founders(list, &book)).transpose()?;
         let roster = Roster { replicas: book.replicas(), founders: voters.unwrap_or(book.replicas()) };
@@ -78,7 +78,7 @@ pub(super) fn choose_sessions_kept(
     Ok(chosen)
 }
 
-pub(super) fn founders(list: Item<'_>, book: &AddressBook) -> Result<raft::NodeSet, BadInput> {
+pub(super) fn founders(list: JsonCursor<'_>, book: &AddressBook) -> Result<raft::NodeSet, BadInput> {
     let voters = book.read_set(list)?;
     if voters.is_empty() { Err(list.refused("at least one replica")) } else { Ok(voters) }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::exercise::salt::version_of;
-use crate::json::{BadInput, Item, Json, prose, to_json};
+use crate::json::{BadInput, Json, JsonCursor, prose, to_json};
 
 use super::{Ask, AskKind, Questions};
 
@@ -13,12 +13,15 @@ const LONGEST_NUMBER: usize = 100;
 
 /// One answer for each question, in the questions' order. It is empty if the student gave none. For a choice, it has
 /// the ticked ids with spaces between them.
-pub(in crate::exercise) fn read(questions: &Questions, root: Item<'_>) -> Result<Vec<String>, BadInput> {
+pub(in crate::exercise) fn read(
+    questions: &Questions,
+    root: JsonCursor<'_>,
+) -> Result<Vec<String>, BadInput> {
     let mut answers = vec![String::new(); questions.list.len()];
     let Some(list) = root.object()?.get("answers") else { return Ok(answers) };
 
-    for item in list.items()? {
-        let mut object = item.object()?;
+    for cursor in list.items()? {
+        let mut object = cursor.object()?;
         let id = object.need("question")?.word();
         let Some(nth) = questions.list.iter().position(|question| Some(question.id.as_str()) == id) else {
             continue;

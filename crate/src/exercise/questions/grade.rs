@@ -8,7 +8,7 @@ use crate::exercise::assigned::{AssignmentSecrets, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
 use crate::exercise::verdict::{HandInVerdict, PartJudged};
-use crate::json::{Item, Json, to_json};
+use crate::json::{Json, JsonCursor, to_json};
 
 use super::keys::{AnswerKey, AnswerKeys};
 use super::{Ask, AskKind, GOAL_ID, Questions, answers};
@@ -138,7 +138,7 @@ impl Questions {
         let is_meant = |question: &Ask| question.id == id && answers::was_asked(question, submission);
         let Some(nth) = self.list.iter().position(is_meant) else { return Ok(None) };
 
-        let answers = answers::read(self, Item::root(submission, "hand-in"))
+        let answers = answers::read(self, JsonCursor::root(submission, "hand-in"))
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
         let keys = self.keys_for_grading(exercise, secrets)?;
         let question = &self.list[nth];

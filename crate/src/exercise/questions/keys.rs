@@ -10,7 +10,7 @@ use chacha20poly1305::{KeyInit, XChaCha20Poly1305};
 use serde::{Deserialize, Serialize};
 
 use crate::exercise::salt::Salt;
-use crate::json::{Item, Json, to_json};
+use crate::json::{Json, JsonCursor, to_json};
 
 use super::{Ask, AskKind, Questions};
 
@@ -114,7 +114,7 @@ impl Questions {
         let message = decrypt(salt).or_else(|| decrypt(&Salt::new("")))?;
 
         let json = Json::parse(str::from_utf8(&message).ok()?).ok()?;
-        Item::root(&json, "keys").derived().ok()
+        JsonCursor::root(&json, "keys").derived().ok()
     }
 }
 

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 use serde::{Serialize, Serializer};
 
-use crate::json::{BadInput, Item, Object, prose};
+use crate::json::{BadInput, JsonCursor, Object, prose};
 
 use super::fields::{id, list, words};
 
@@ -74,8 +74,8 @@ pub(super) struct Points(u32);
 impl Points {
     const ONE: Self = Self(100);
 
-    fn read(item: Item<'_>) -> Result<Self, BadInput> {
-        Ok(Self((item.number(0.01, MAX_POINTS)? * 100.0).round() as u32))
+    fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
+        Ok(Self((cursor.number(0.01, MAX_POINTS)? * 100.0).round() as u32))
     }
 
     pub fn value(self) -> f64 {
@@ -99,10 +99,10 @@ impl Questions {
 
         let goal_points = object.read("goal_points", Points::read)?.unwrap_or(Points::ONE);
         let goal_position = match object.get("goal_position") {
-            Some(item) => item.whole(0, questions.len() as u64)? as usize,
+            Some(cursor) => cursor.whole(0, questions.len() as u64)? as usize,
             None => questions.len(),
         };
-        let sealed = object.read("sealed", |item| prose(item, usize::MAX))?;
+        let sealed = object.read("sealed", |cursor| prose(cursor, usize::MAX))?;
 
         let goal_points = if has_goal { goal_points } else { Points::default() };
         Ok(Self { list: questions, goal_points, goal_position, sealed })
@@ -114,18 +114,18 @@ impl Questions {
 }
 
 impl Ask {
-    fn read(item: Item<'_>) -> Result<Self, BadInput> {
-        let mut object = item.object()?;
+    fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
+        let mut object = cursor.object()?;
         let version = object.read("version", id)?;
         let id = id(object.need("id")?)?;
         let says = words(object.need("says")?, 1_000)?;
         let points = Points::read(object.need("points")?)?;
 
         let choices = list(&mut object, "choices", MAX_CHOICES, AskChoice::read)?;
-        let several = object.read("several", Item::flag)?.unwrap_or_default();
-        let is_number = object.read("number", Item::flag)?.unwrap_or_default();
-        let unit = object.read("unit", |item| prose(item, 30))?.unwrap_or_default();
-        let is_written = object.read("written", Item::flag)?.unwrap_or_default();
+        let several = object.read("several", JsonCursor::flag)?.unwrap_or_default();
+        let is_number = object.read("number", JsonCursor::flag)?.unwrap_or_default();
+        let unit = object.read("unit", |cursor| prose(cursor, 30))?.unwrap_or_default();
+        let is_written = object.read("written", JsonCursor::flag)?.unwrap_or_default();
         object.finish()?;
 
         let kind = match (choices.len(), is_number, is_written) {
@@ -135,11 +135,11 @@ impl Ask {
             _ => {
                 let message =
                     "it needs exactly one of \"choices\" (at least two), \"number\" and \"written\"";
-                return Err(item.error(message.into()));
+                return Err(cursor.error(message.into()));
             }
         };
         if !are_unique(choices.iter().map(|choice| choice.id.as_str())) {
-            return Err(item.error("each choice needs a unique id".into()));
+            return Err(cursor.error("each choice needs a unique id".into()));
         }
 
         Ok(Self { id, says, points, kind, choices, several, unit, version })
@@ -151,8 +151,8 @@ impl Ask {
 }
 
 impl AskChoice {
-    fn read(item: Item<'_>) -> Result<Self, BadInput> {
-        let mut object = item.object()?;
+    fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
+        let mut object = cursor.object()?;
         let choice = Self { id: id(object.need("id")?)?, says: words(object.need("says")?, 500)? };
         object.finish()?;
         Ok(choice)

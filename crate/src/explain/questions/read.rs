@@ -4,7 +4,7 @@ use serde::{Deserialize, Deserializer};
 
 use crate::explain::answer::Question;
 use crate::json::derived::checked;
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor};
 use crate::raft::LogIndex;
 use crate::scenario::ClusterSize;
 use crate::sim::MessageId;
@@ -44,7 +44,7 @@ enum Written {
 }
 
 fn from_one<'de, D: Deserializer<'de>>(number: D) -> Result<u64, D::Error> {
-    checked(number, |item| item.whole(1, GREATEST_INTEGER))
+    checked(number, |cursor| cursor.whole(1, GREATEST_INTEGER))
 }
 
 impl Question {
@@ -55,9 +55,9 @@ impl Question {
     /// What is wrong with it, and where.
     pub fn read(text: &str, replicas: u8, clients: u8) -> Result<Self, BadInput> {
         let size = ClusterSize { replicas, clients };
-        let node = |name: Json, place| size.replica(Item::root(&name, place));
+        let node = |name: Json, place| size.replica(JsonCursor::root(&name, place));
         let replica_named = |name| node(name, "question.replica");
-        Ok(match Item::root(&Json::parse(text)?, "question").tagged("about")? {
+        Ok(match JsonCursor::root(&Json::parse(text)?, "question").tagged("about")? {
             Written::Entry { replica, index } => {
                 Self::Entry { replica: replica.map(replica_named).transpose()?, index: LogIndex(index) }
             }
@@ -69,7 +69,7 @@ impl Question {
             Written::Outage {} => Self::Outage,
             Written::Election { replica } => Self::Election { replica: replica_named(replica)? },
             Written::Request { client, number } => {
-                Self::Request { client: size.client(Item::root(&client, "question.client"))?, number }
+                Self::Request { client: size.client(JsonCursor::root(&client, "question.client"))?, number }
             }
             Written::Replica { replica } => Self::Replica { replica: replica_named(replica)? },
             Written::Message { message } => Self::Message { message: MessageId(message) },

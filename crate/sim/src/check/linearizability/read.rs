@@ -1,6 +1,6 @@
 //! Reads histories from JSON.
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
 use crate::kv::Text;
 use crate::raft::Micros;
 
@@ -22,7 +22,7 @@ const LONGEST_TEXT: usize = 1_000_000;
 /// What is wrong with it, and where.
 pub fn read_history(text: &str) -> Result<History, BadInput> {
     let json = Json::parse_up_to(text, LONGEST_HISTORY)?;
-    let mut object = Item::root(&json, "history").object()?;
+    let mut object = JsonCursor::root(&json, "history").object()?;
     let history = history(&mut object)?;
     object.finish()?;
     Ok(history)
@@ -31,7 +31,7 @@ pub fn read_history(text: &str) -> Result<History, BadInput> {
 /// Reads a history that may also have initial values.
 pub(super) fn read_filled_history(text: &str) -> Result<(History, Initial), BadInput> {
     let json = Json::parse_up_to(text, LONGEST_HISTORY)?;
-    let mut object = Item::root(&json, "history").object()?;
+    let mut object = JsonCursor::root(&json, "history").object()?;
     let (history, initial) = (history(&mut object)?, object.read("initial", initial)?);
     object.finish()?;
     Ok((history, initial.unwrap_or_default()))
@@ -65,7 +65,7 @@ impl Options {
     pub fn read(text: &str) -> Result<Self, BadInput> {
         let json = Json::parse(text)?;
         let mut options = Self::default();
-        let mut object = Item::root(&json, "options").object()?;
+        let mut object = JsonCursor::root(&json, "options").object()?;
         object.set(&mut options.model, "model", model)?;
         object.set(&mut options.budget, "budget", budget)?;
         object.finish()?;
@@ -85,7 +85,7 @@ impl Said {
     pub(super) fn read(text: &str) -> Result<Self, BadInput> {
         let json = Json::parse_up_to(text, LONGEST_HISTORY)?;
         let mut said = Self::default();
-        let mut object = Item::root(&json, "options").object()?;
+        let mut object = JsonCursor::root(&json, "options").object()?;
         object.set(&mut said.model, "model", model)?;
         said.budget = object.read("budget", budget)?;
         said.initial = object.read("initial", initial)?;
@@ -94,45 +94,45 @@ impl Said {
     }
 }
 
-fn budget(item: Item<'_>) -> Result<u64, BadInput> {
-    item.whole(0, GREATEST_INTEGER)
+fn budget(cursor: JsonCursor<'_>) -> Result<u64, BadInput> {
+    cursor.whole(0, GREATEST_INTEGER)
 }
 
 /// One value for all keys, or an object with the values of some.
-fn initial(item: Item<'_>) -> Result<Initial, BadInput> {
-    if item.is_null() || item.word().is_some() {
-        return Ok(Initial::every(or_null(item, text)?));
+fn initial(cursor: JsonCursor<'_>) -> Result<Initial, BadInput> {
+    if cursor.is_null() || cursor.word().is_some() {
+        return Ok(Initial::every(or_null(cursor, text)?));
     }
-    let Ok(object) = item.object() else {
-        return Err(item.refused("a string, null, or an object with the value of each key"));
+    let Ok(object) = cursor.object() else {
+        return Err(cursor.refused("a string, null, or an object with the value of each key"));
     };
     let held = object.pairs().map(|(key, value)| Ok((key.into(), or_null(value, text)?)));
     Ok(Initial::of_keys(held.collect::<Result<_, _>>()?))
 }
 
-fn model(item: Item<'_>) -> Result<Model, BadInput> {
-    match item.word() {
+fn model(cursor: JsonCursor<'_>) -> Result<Model, BadInput> {
+    match cursor.word() {
         Some("store") => Ok(Model::Store),
         Some("register") => Ok(Model::Register),
-        _ => Err(item.refused("\"store\" or \"register\"")),
+        _ => Err(cursor.refused("\"store\" or \"register\"")),
     }
 }
 
-fn operation(item: Item<'_>) -> Result<Operation, BadInput> {
-    let mut object = item.object()?;
+fn operation(cursor: JsonCursor<'_>) -> Result<Operation, BadInput> {
+    let mut object = cursor.object()?;
     let client = object.need("client").and_then(text)?;
     let call = call(&mut object)?;
     let key = object.need("key").and_then(text)?;
     let invoked = object.need("invoked").and_then(time)?;
     let returned = object.need("returned")?;
-    let returned = or_null(returned, |item| {
-        let at = time(item)?;
-        if at < invoked { Err(item.refused("a time that is not before \"invoked\"")) } else { Ok(at) }
+    let returned = or_null(returned, |cursor| {
+        let at = time(cursor)?;
+        if at < invoked { Err(cursor.refused("a time that is not before \"invoked\"")) } else { Ok(at) }
     })?;
     let outcome = outcome(&mut object, &call)?;
     if returned.is_none() && outcome != Outcome::Unknown {
         let message = "\"returned\" is null: the outcome must then be \"unknown\"";
-        return Err(item.error(message.into()));
+        return Err(cursor.error(message.into()));
     }
     object.finish()?;
     Ok(Operation { client, key, call, invoked, returned, outcome })
@@ -166,19 +166,19 @@ fn outcome(object: &mut Object<'_>, call: &Call) -> Result<Outcome, BadInput> {
     })
 }
 
-fn text(item: Item<'_>) -> Result<Text, BadInput> {
-    Ok(item.text(LONGEST_TEXT)?.into())
+fn text(cursor: JsonCursor<'_>) -> Result<Text, BadInput> {
+    Ok(cursor.text(LONGEST_TEXT)?.into())
 }
 
-fn time(item: Item<'_>) -> Result<Micros, BadInput> {
-    Ok(Micros(item.whole(0, GREATEST_INTEGER)?))
+fn time(cursor: JsonCursor<'_>) -> Result<Micros, BadInput> {
+    Ok(Micros(cursor.whole(0, GREATEST_INTEGER)?))
 }
 
 fn or_null<'a, T>(
-    item: Item<'a>,
-    read: impl FnOnce(Item<'a>) -> Result<T, BadInput>,
+    cursor: JsonCursor<'a>,
+    read: impl FnOnce(JsonCursor<'a>) -> Result<T, BadInput>,
 ) -> Result<Option<T>, BadInput> {
-    if item.is_null() { Ok(None) } else { read(item).map(Some) }
+    if cursor.is_null() { Ok(None) } else { read(cursor).map(Some) }
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Maps wire addresses to replicas.
 
 use crate::grader::WireAddress;
-use crate::json::{BadInput, Item};
+use crate::json::{BadInput, JsonCursor};
 use crate::raft::{NodeId, NodeSet};
 
 /// One replica's view of the cluster. Replicas are numbered in address order, so they all agree on the
@@ -18,13 +18,13 @@ impl AddressBook {
     ///
     /// # Errors
     /// If there are too many, or an address occurs twice.
-    pub fn read(id: Item<'_>, peers: Item<'_>) -> Result<Self, BadInput> {
+    pub fn read(id: JsonCursor<'_>, peers: JsonCursor<'_>) -> Result<Self, BadInput> {
         let me = WireAddress::read(id)?;
         let mut addresses = vec![me];
-        for item in peers.items()? {
-            let address = WireAddress::read(item)?;
+        for cursor in peers.items()? {
+            let address = WireAddress::read(cursor)?;
             if addresses.contains(&address) {
-                return Err(item.error(format!("{address} is listed twice")));
+                return Err(cursor.error(format!("{address} is listed twice")));
             }
             addresses.push(address);
         }
@@ -60,8 +60,8 @@ impl AddressBook {
     ///
     /// # Errors
     /// If it is not an address.
-    pub(crate) fn find(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
-        let index = self.addresses.binary_search(&WireAddress::read(item)?);
+    pub(crate) fn find(&self, cursor: JsonCursor<'_>) -> Result<Option<NodeId>, BadInput> {
+        let index = self.addresses.binary_search(&WireAddress::read(cursor)?);
         Ok(index.ok().map(|index| NodeId(index as u8)))
     }
 
@@ -69,44 +69,44 @@ impl AddressBook {
     ///
     /// # Errors
     /// If it is not the address of a replica in this cluster.
-    pub fn read_replica(&self, item: Item<'_>) -> Result<NodeId, BadInput> {
-        self.find(item)?.ok_or_else(|| item.refused(&self.names()))
+    pub fn read_replica(&self, cursor: JsonCursor<'_>) -> Result<NodeId, BadInput> {
+        self.find(cursor)?.ok_or_else(|| cursor.refused(&self.names()))
     }
 
     /// A list of replicas, each named once.
     ///
     /// # Errors
     /// If it is not such a list.
-    pub fn read_set(&self, list: Item<'_>) -> Result<NodeSet, BadInput> {
+    pub fn read_set(&self, list: JsonCursor<'_>) -> Result<NodeSet, BadInput> {
         let mut set = NodeSet::default();
-        for item in list.items()? {
-            let id = self.read_replica(item)?;
+        for cursor in list.items()? {
+            let id = self.read_replica(cursor)?;
             if !set.insert(id) {
-                return Err(item.error(format!("{} is listed twice", self.address(id))));
+                return Err(cursor.error(format!("{} is listed twice", self.address(id))));
             }
         }
         Ok(set)
     }
 
     /// Checks that a message is addressed to this replica or broadcast.
-    pub(crate) fn read_receiver(&self, item: Item<'_>) -> Result<(), BadInput> {
-        let receiver = item.word().and_then(WireAddress::parse);
+    pub(crate) fn read_receiver(&self, cursor: JsonCursor<'_>) -> Result<(), BadInput> {
+        let receiver = cursor.word().and_then(WireAddress::parse);
         let me = self.address(self.me);
         if receiver == Some(me) || receiver == Some(WireAddress::NOBODY) {
             Ok(())
         } else {
-            Err(item.refused(&format!("{me}, or FFFF for all replicas")))
+            Err(cursor.refused(&format!("{me}, or FFFF for all replicas")))
         }
     }
 
     /// Reads the leader that a sender names: a replica, or nobody.
-    pub(crate) fn read_leader(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
-        if item.word().and_then(WireAddress::parse) == Some(WireAddress::NOBODY) {
+    pub(crate) fn read_leader(&self, cursor: JsonCursor<'_>) -> Result<Option<NodeId>, BadInput> {
+        if cursor.word().and_then(WireAddress::parse) == Some(WireAddress::NOBODY) {
             return Ok(None);
         }
-        match self.find(item) {
+        match self.find(cursor) {
             Ok(Some(leader)) => Ok(Some(leader)),
-            _ => Err(item.refused(&format!("{}, or FFFF if none is known", self.names()))),
+            _ => Err(cursor.refused(&format!("{}, or FFFF if none is known", self.names()))),
         }
     }
 

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
 use crate::kv::Store;
 use crate::raft::{Entry, HardState, Log, LogIndex, Persist, PersistId, Snapshot, Term};
 use crate::scenario::{self};
@@ -35,23 +35,27 @@ impl Durable {
     ///
     /// # Errors
     /// If one is wrong, or does not follow those before it.
-    pub fn read(writes: Item<'_>, book: &AddressBook) -> Result<Self, BadInput> {
+    pub fn read(writes: JsonCursor<'_>, book: &AddressBook) -> Result<Self, BadInput> {
         let mut durable = Self::default();
-        for item in writes.items_of_any_number()? {
-            durable.take(item, book)?;
+        for cursor in writes.items_of_any_number()? {
+            durable.take(cursor, book)?;
         }
         Ok(durable)
     }
 
     /// Like `take`, from the write's JSON text.
     pub(crate) fn read_next(&mut self, write: &str, book: &AddressBook) -> Result<Option<usize>, BadInput> {
-        self.take(Item::root(&Json::parse_any_length(write)?, ""), book)
+        self.take(JsonCursor::root(&Json::parse_any_length(write)?, ""), book)
     }
 
     /// Reads one more write. Returns its `sessions_kept`, if it has that key.
-    pub(crate) fn take(&mut self, item: Item<'_>, book: &AddressBook) -> Result<Option<usize>, BadInput> {
-        let mut object = item.object()?;
-        let whole = object.read("whole", Item::flag)?.unwrap_or(false);
+    pub(crate) fn take(
+        &mut self,
+        cursor: JsonCursor<'_>,
+        book: &AddressBook,
+    ) -> Result<Option<usize>, BadInput> {
+        let mut object = cursor.object()?;
+        let whole = object.read("whole", JsonCursor::flag)?.unwrap_or(false);
         let number = object.need("write")?;
         if whole {
             let last_write = number.whole(self.last_write, GREATEST_INTEGER)?;
@@ -75,7 +79,7 @@ impl Durable {
         let (first, last) = (self.log.snapshot_index().next().0, self.log.last_index().next().0);
         let from =
             if object.get("entries").is_some() { Some(object.need("from")?) } else { object.get("from") };
-        Ok(from.map(|item| item.whole(first, last)).transpose()?.map(LogIndex))
+        Ok(from.map(|cursor| cursor.whole(first, last)).transpose()?.map(LogIndex))
     }
 
     /// Applies the parts of a write in order, and validates each against the state that the earlier ones leave.
@@ -97,8 +101,8 @@ impl Durable {
             self.log.install(read_snapshot(fields, &self.log, term, book)?);
         }
 
-        if let Some(item) = object.get("entries") {
-            let entries = entry::read_all(item.items_of_any_number()?, (self.log.last_term(), term), book)?;
+        if let Some(cursor) = object.get("entries") {
+            let entries = entry::read_all(cursor.items_of_any_number()?, (self.log.last_term(), term), book)?;
             self.log.append(&entries);
         }
         Ok(())

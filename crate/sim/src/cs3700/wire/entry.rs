@@ -4,7 +4,7 @@
 //! `no_op`, or `configuration`. A command in a session also has `session`, `sequence` and `unanswered`. An entry with a
 //! `key` and no `op` is a put.
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
 use crate::kv::{Command, Mark, Op, Sequence};
 use crate::raft::{Configuration, Entries, Entry, LogIndex, Payload, Term};
 use crate::scenario::{self};
@@ -32,13 +32,13 @@ pub fn write(entry: &Entry, book: &AddressBook) -> Json {
 
 /// Reads entries whose terms are between `min` and `max` and never decrease.
 pub fn read_all<'a>(
-    items: impl Iterator<Item = Item<'a>>,
+    items: impl Iterator<Item = JsonCursor<'a>>,
     (mut min, max): (Term, Term),
     book: &AddressBook,
 ) -> Result<Entries, BadInput> {
     let mut entries = Vec::new();
-    for item in items {
-        let mut object = item.object()?;
+    for cursor in items {
+        let mut object = cursor.object()?;
         let term = Term(object.need("term")?.whole(min.0.max(1), max.0)?);
         let payload = read_payload(&mut object, book)?;
         entries.push(Entry { term, payload });
@@ -50,7 +50,7 @@ pub fn read_all<'a>(
 fn read_payload(object: &mut Object<'_>, book: &AddressBook) -> Result<Payload, BadInput> {
     let put = Json::Text("put".into());
     let is_put = object.get("op").is_none() && object.get("key").is_some();
-    let what = if is_put { Item::root(&put, "op") } else { object.need("op")? };
+    let what = if is_put { JsonCursor::root(&put, "op") } else { object.need("op")? };
     Ok(match what.word() {
         Some("no_op") => Payload::NO_OP,
         Some("configuration") => Payload::Internal(Some(read_configuration(object, book)?.into())),
@@ -90,7 +90,7 @@ fn write_command(fields: Fields, Command { op, mark }: &Command) -> Fields {
 }
 
 /// An operation that an entry may hold.
-fn read_op(what: Item<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInput> {
+fn read_op(what: JsonCursor<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInput> {
     if what.word() == Some("open_session") {
         let client = object.need("client")?.whole(0, u8::MAX.into())? as u8;
         return Ok(Some(Op::OpenSession { client }));

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
-use crate::json::{BadInput, Item, Json};
+use crate::json::{BadInput, Json, JsonCursor};
 use crate::raft::NodeId;
 
 use super::{AddressBook, WireAddress};
@@ -57,7 +57,7 @@ impl Fields {
 }
 
 /// Bytes that [`Fields::bytes`] wrote.
-pub fn read_bytes(item: Item<'_>) -> Result<Vec<u8>, BadInput> {
-    let bytes = item.word().and_then(|text| STANDARD.decode(text).ok());
-    bytes.ok_or_else(|| item.refused("bytes in base64, with padding"))
+pub fn read_bytes(cursor: JsonCursor<'_>) -> Result<Vec<u8>, BadInput> {
+    let bytes = cursor.word().and_then(|text| STANDARD.decode(text).ok());
+    bytes.ok_or_else(|| cursor.refused("bytes in base64, with padding"))
 }

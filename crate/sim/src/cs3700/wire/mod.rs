@@ -17,7 +17,7 @@ mod raft_message;
 mod request;
 mod unanswered;
 
-use crate::json::{BadInput, Item, Json};
+use crate::json::{BadInput, Json, JsonCursor};
 use crate::kv::Op;
 use crate::raft::{Message, NodeId};
 use crate::sim::Reply;
@@ -52,7 +52,7 @@ pub enum Incoming {
 /// # Errors
 /// What is wrong with it, and where.
 pub fn read(json: &Json, book: &AddressBook) -> Result<Incoming, BadInput> {
-    let mut object = Item::root(json, "message").object()?;
+    let mut object = JsonCursor::root(json, "message").object()?;
     let src = object.need("src")?;
     let (from, sender) = (WireAddress::read(src)?, book.find(src)?);
     if sender == Some(book.me()) {

@@ -3,7 +3,7 @@
 //! A PreVote's `term` is the term that it asks for. The response has both that term (`askedTerm`) and the
 //! voter's own.
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Object};
+use crate::json::{BadInput, GREATEST_INTEGER, JsonCursor, Object};
 use crate::raft::{Appended, LogIndex, Message, Received, Round, Term};
 
 use super::address_book::AddressBook;
@@ -96,13 +96,13 @@ fn write_received(fields: Fields, outcome: Received) -> Fields {
     }
 }
 
-pub fn read(what: Item<'_>, object: &mut Object<'_>, book: &AddressBook) -> Result<Message, BadInput> {
+pub fn read(what: JsonCursor<'_>, object: &mut Object<'_>, book: &AddressBook) -> Result<Message, BadInput> {
     Ok(match what.word() {
         Some("RequestVote") => Message::RequestVote {
             term: term(object, "term")?,
             last_index: index(object, "lastLogIndex")?,
             last_term: term(object, "lastLogTerm")?,
-            transfer: object.read("campaignTransfer", Item::flag)?.unwrap_or(false),
+            transfer: object.read("campaignTransfer", JsonCursor::flag)?.unwrap_or(false),
         },
         Some("RequestVoteResponse") => {
             Message::Vote { term: term(object, "term")?, granted: object.need("voteGranted")?.flag()? }
@@ -186,7 +186,7 @@ fn number(object: &mut Object<'_>, key: &'static str) -> Result<u64, BadInput> {
 }
 
 fn optional(object: &mut Object<'_>, key: &'static str) -> Result<Option<u64>, BadInput> {
-    object.read(key, |item| item.whole(0, GREATEST_INTEGER))
+    object.read(key, |cursor| cursor.whole(0, GREATEST_INTEGER))
 }
 
 fn term(object: &mut Object<'_>, key: &'static str) -> Result<Term, BadInput> {

@@ -1,7 +1,7 @@
 //! Client messages: CS 3700's `get` and `put` with their answers, and our store's other operations.
 //! Unknown keys are ignored, since other clients may send extra fields.
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
 use crate::kv::{Mark, Op};
 use crate::raft::{NodeId, ReadWay};
 use crate::scenario::{self};
@@ -49,7 +49,7 @@ pub struct Request {
 
 /// Reads a client's request, with the leader that it names.
 pub fn read(
-    what: Item<'_>,
+    what: JsonCursor<'_>,
     (client, leader): (WireAddress, Option<NodeId>),
     object: &mut Object<'_>,
 ) -> Result<Request, BadInput> {
@@ -76,12 +76,12 @@ pub fn read(
     Ok(Request { asker: Asker { client, id }, leader, op, mark, way })
 }
 
-fn read_id(item: Item<'_>) -> Result<Mid, BadInput> {
-    if item.word().is_some() {
-        return item.text(LONGEST_ID).map(|text| Mid::Text(text.into()));
+fn read_id(cursor: JsonCursor<'_>) -> Result<Mid, BadInput> {
+    if cursor.word().is_some() {
+        return cursor.text(LONGEST_ID).map(|text| Mid::Text(text.into()));
     }
-    let number = item.whole(0, GREATEST_INTEGER).map(Mid::Number);
-    number.map_err(|_| item.refused(&format!("a string, or a whole number from 0 to {GREATEST_INTEGER}")))
+    let number = cursor.whole(0, GREATEST_INTEGER).map(Mid::Number);
+    number.map_err(|_| cursor.refused(&format!("a string, or a whole number from 0 to {GREATEST_INTEGER}")))
 }
 
 /// CS 3700 knows only `ok`, `fail` and `redirect`. Extra fields report an opened or expired session.

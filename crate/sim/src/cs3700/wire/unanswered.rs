@@ -7,7 +7,7 @@
 
 use std::collections::VecDeque;
 
-use crate::json::{GREATEST_INTEGER, Item, Json};
+use crate::json::{GREATEST_INTEGER, Json, JsonCursor};
 use crate::raft::{Message, Micros, NodeId};
 
 use super::AddressBook;
@@ -44,7 +44,7 @@ impl Unanswered {
 
     /// Adds the fields that a response lacks. Other messages stay as they are.
     pub fn complete(&mut self, message: &mut Json, book: &AddressBook, now: Micros) -> Option<()> {
-        let mut object = Item::root(message, "message").object().ok()?;
+        let mut object = JsonCursor::root(message, "message").object().ok()?;
         let is_response = object.get("type")?.word()? == "AppendEntriesResponse";
         if !is_response || object.get("term")?.whole(0, GREATEST_INTEGER).ok()? != self.term {
             return None;

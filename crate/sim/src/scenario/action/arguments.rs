@@ -1,6 +1,6 @@
 //! What the keys of actions can hold. `values.rs` writes these values.
 
-use crate::json::{BadInput, GREATEST_INTEGER, Item, Object, Unit};
+use crate::json::{BadInput, GREATEST_INTEGER, JsonCursor, Object, Unit};
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet};
 use crate::scenario::limits::{self, ClusterSize, LATEST};
 use crate::scenario::{
@@ -29,7 +29,7 @@ pub(super) trait Argument {
 pub(super) trait Read {
     type Value;
 
-    fn read(item: Item<'_>, size: ClusterSize) -> Result<Self::Value, BadInput>;
+    fn read(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Self::Value, BadInput>;
 }
 
 /// The keys of an action that is being read.
@@ -46,7 +46,7 @@ impl Keys<'_, '_> {
 
     #[inline(never)]
     pub fn optional<A: Read>(&mut self, key: &'static str) -> Result<Option<A::Value>, BadInput> {
-        self.object.get(key).map(|item| A::read(item, self.size)).transpose()
+        self.object.get(key).map(|cursor| A::read(cursor, self.size)).transpose()
     }
 }
 
@@ -76,9 +76,9 @@ macro_rules! arguments {
             $(impl Read for $name {
                 type Value = $type;
 
-                fn read(item: Item<'_>, size: ClusterSize) -> Result<$type, BadInput> {
-                    let read: fn(Item<'_>, ClusterSize) -> Result<$type, BadInput> = $read;
-                    read(item, size)
+                fn read(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<$type, BadInput> {
+                    let read: fn(JsonCursor<'_>, ClusterSize) -> Result<$type, BadInput> = $read;
+                    read(cursor, size)
                 }
             })?
         )+
@@ -94,10 +94,10 @@ macro_rules! arguments {
 
 arguments! {
     Replica(names_replicas): "string", r##""$ref": "#/$defs/replica""##, r#""S1""#
-        => NodeId = |item, size| size.replica(item);
+        => NodeId = |cursor, size| size.replica(cursor);
 
     Replicas(names_replicas): "string[]", r##""$ref": "#/$defs/replicas""##, r#"["S1"]"#
-        => NodeSet = |item, size| size.set(item);
+        => NodeSet = |cursor, size| size.set(cursor);
 
     /// The groups of a partition.
     Groups(names_replicas): "string[][]",
@@ -111,7 +111,7 @@ arguments! {
         => Vec<Link> = links;
 
     Client: "string", r#""type": "string", "pattern": "^C[0-9]{1,2}$""#, r#""C1""#
-        => ClientId = |item, size| size.client(item);
+        => ClientId = |cursor, size| size.client(cursor);
 
     /// A replica, or "leader".
     Target(names_replicas): "string",
@@ -123,46 +123,46 @@ arguments! {
 
     /// A key, a value or a command.
     Text: "string", r#""type": "string", "maxLength": 10000"#, r#""x""#
-        => crate::kv::Text = |item, _| limits::stored(item);
+        => crate::kv::Text = |cursor, _| limits::stored(cursor);
 
     CallNumber: "number", r#""type": "integer", "minimum": 0"#, "2"
-        => u32 = |item, _| Ok(item.whole(0, u32::MAX.into())? as u32);
+        => u32 = |cursor, _| Ok(cursor.whole(0, u32::MAX.into())? as u32);
 
     /// How a get is answered.
     Way: "ReadWay", r#""enum": ["log", "read_index", "lease"]"#, r#""lease""#;
 
     Message: "number", r#""type": "integer", "minimum": 0"#, "1"
-        => MessageId = |item, _| item.whole(0, GREATEST_INTEGER).map(MessageId);
+        => MessageId = |cursor, _| cursor.whole(0, GREATEST_INTEGER).map(MessageId);
 
     /// A request's place in the clients' history.
     Request: "number", r#""type": "integer", "minimum": 0"#, "2"
-        => usize = |item, _| Ok(item.whole(0, u32::MAX.into())? as usize);
+        => usize = |cursor, _| Ok(cursor.whole(0, u32::MAX.into())? as usize);
 
     FaultNumber: "number", r#""type": "integer", "minimum": 1"#, "2"
-        => u64 = |item, _| item.whole(1, GREATEST_INTEGER);
+        => u64 = |cursor, _| cursor.whole(1, GREATEST_INTEGER);
 
     Index: "number", r#""type": "number", "minimum": 1, "maximum": 9007199254740991"#, "2"
-        => LogIndex = |item, _| item.whole(1, GREATEST_INTEGER).map(LogIndex);
+        => LogIndex = |cursor, _| cursor.whole(1, GREATEST_INTEGER).map(LogIndex);
 
     /// Microseconds here, and milliseconds in files. Negative means earlier.
     Delay: "number", r#""type": "number", "minimum": -1000000000, "maximum": 1000000000"#, "-1.5"
-        => i64 = |item, _| item.micros(Unit::MS, -LATEST.0.cast_signed(), LATEST.0.cast_signed());
+        => i64 = |cursor, _| cursor.micros(Unit::MS, -LATEST.0.cast_signed(), LATEST.0.cast_signed());
 
     Duration: "number", r#""type": "number", "minimum": 1, "maximum": 600000"#, "1"
-        => Micros = |item, _| item.time(Unit::MS, Micros::from_millis(1), LONGEST);
+        => Micros = |cursor, _| cursor.time(Unit::MS, Micros::from_millis(1), LONGEST);
 
     /// The time between two hits of a fault.
     Period: "number", r#""type": "number", "minimum": 10, "maximum": 600000"#, "10"
-        => Micros = |item, _| item.time(Unit::MS, SHORTEST_PERIOD, LONGEST);
+        => Micros = |cursor, _| cursor.time(Unit::MS, SHORTEST_PERIOD, LONGEST);
 
     /// How fast a clock runs.
     Speed: "number", r#""type": "number", "minimum": 0.1, "maximum": 10"#, "1.5" => Rate = speed;
 
     /// True or false, and always written.
-    Switch: "boolean", r#""type": "boolean""#, "true" => bool = |item, _| item.flag();
+    Switch: "boolean", r#""type": "boolean""#, "true" => bool = |cursor, _| cursor.flag();
 
     /// True or false, and written only if it is true.
-    Flag: "boolean", r#""type": "boolean""#, "true" => IfSet = |item, _| item.flag().map(IfSet);
+    Flag: "boolean", r#""type": "boolean""#, "true" => IfSet = |cursor, _| cursor.flag().map(IfSet);
 
     Joining: "'voter' | 'learner'", r#""enum": ["voter", "learner"]"#, r#""learner""#
         => values::Joining = joining;
@@ -171,7 +171,7 @@ arguments! {
     Member: "string", r##""$ref": "#/$defs/member""##, r#""C1""# => Address = layout_keys::member;
 
     Region: "string", r##""$ref": "#/$defs/site""##, r#""West""#
-        => String = |item, _| layout_keys::region(item);
+        => String = |cursor, _| layout_keys::region(cursor);
 
     /// A region or a replica.
     Site: "string", r##""$ref": "#/$defs/site""##, r#""West""#
@@ -179,7 +179,7 @@ arguments! {
 
     /// The range of election timeouts.
     Timeouts: "[number, number]", r##""$ref": "#/$defs/tuning/raft/properties/election_timeout_ms""##, "[5, 6]"
-        => (Micros, Micros) = |item, _| limits::election_timeout(item);
+        => (Micros, Micros) = |cursor, _| limits::election_timeout(cursor);
 
     /// Which replica a fault hits.
     Role: "string", r##""$ref": "#/$defs/target""##, r#""follower""# => FaultTarget = role;
@@ -216,10 +216,10 @@ arguments! {
     WorkloadChanges: "Partial<WorkloadSettings>", r##""$ref": "#/$defs/tuning/workload""##, r#"{ "rate": 4 }"#;
 }
 
-fn groups(item: Item<'_>, size: ClusterSize) -> Result<Vec<Vec<NodeId>>, BadInput> {
+fn groups(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Vec<Vec<NodeId>>, BadInput> {
     let mut placed = 0_u32;
     let mut groups = Vec::new();
-    for list in item.items()? {
+    for list in cursor.items()? {
         let mut group = Vec::new();
         for member in list.items()? {
             let id = size.replica(member)?;
@@ -236,14 +236,14 @@ fn groups(item: Item<'_>, size: ClusterSize) -> Result<Vec<Vec<NodeId>>, BadInpu
     }
 
     if groups.len() < 2 {
-        return Err(item.refused("at least two groups"));
+        return Err(cursor.refused("at least two groups"));
     }
     Ok(groups)
 }
 
-fn links(item: Item<'_>, size: ClusterSize) -> Result<Vec<Link>, BadInput> {
+fn links(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<Vec<Link>, BadInput> {
     let mut links = Vec::new();
-    for link in item.items()? {
+    for link in cursor.items()? {
         let [from, to] = link.exactly("two replicas, from and to")?;
         let ends = (size.replica(from)?, size.replica(to)?);
         if ends.0 == ends.1 {
@@ -254,58 +254,58 @@ fn links(item: Item<'_>, size: ClusterSize) -> Result<Vec<Link>, BadInput> {
     Ok(links)
 }
 
-fn target(item: Item<'_>, size: ClusterSize) -> Result<scenario::Target, BadInput> {
-    if item.word() == Some("leader") {
+fn target(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<scenario::Target, BadInput> {
+    if cursor.word() == Some("leader") {
         return Ok(scenario::Target::Leader);
     }
 
-    let replica = size.replica(item).map_err(|bad| item.error(format!("{}, or \"leader\"", bad.message)));
+    let replica = size.replica(cursor).map_err(|bad| cursor.error(format!("{}, or \"leader\"", bad.message)));
     replica.map(scenario::Target::Replica)
 }
 
-fn speed(item: Item<'_>, _: ClusterSize) -> Result<Rate, BadInput> {
-    let factor = item.number(0.1, 10.0)?;
+fn speed(cursor: JsonCursor<'_>, _: ClusterSize) -> Result<Rate, BadInput> {
+    let factor = cursor.number(0.1, 10.0)?;
     let rate = Rate::of_thousandths((factor * 1_000.0).round() as u32);
-    if rate.factor() == factor { Ok(rate) } else { Err(item.refused("at most 3 decimals")) }
+    if rate.factor() == factor { Ok(rate) } else { Err(cursor.refused("at most 3 decimals")) }
 }
 
-fn joining(item: Item<'_>, _: ClusterSize) -> Result<values::Joining, BadInput> {
-    match item.word() {
+fn joining(cursor: JsonCursor<'_>, _: ClusterSize) -> Result<values::Joining, BadInput> {
+    match cursor.word() {
         Some("voter") => Ok(values::Joining::Voter),
         Some("learner") => Ok(values::Joining::Learner),
-        _ => Err(item.refused("voter or learner")),
+        _ => Err(cursor.refused("voter or learner")),
     }
 }
 
-fn role(item: Item<'_>, size: ClusterSize) -> Result<FaultTarget, BadInput> {
-    match item.word() {
+fn role(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<FaultTarget, BadInput> {
+    match cursor.word() {
         Some("leader") => Ok(FaultTarget::Leader),
         Some("follower") => Ok(FaultTarget::Follower),
         Some("any") => Ok(FaultTarget::Any),
         _ => size
-            .replica(item)
+            .replica(cursor)
             .map(FaultTarget::Replica)
-            .map_err(|bad| item.error(format!("{}, or \"leader\", \"follower\" or \"any\"", bad.message))),
+            .map_err(|bad| cursor.error(format!("{}, or \"leader\", \"follower\" or \"any\"", bad.message))),
     }
 }
 
-fn roles(item: Item<'_>, size: ClusterSize) -> Result<[FaultTarget; 2], BadInput> {
-    let [one, other] = item.exactly("a list of two replicas or roles")?;
+fn roles(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<[FaultTarget; 2], BadInput> {
+    let [one, other] = cursor.exactly("a list of two replicas or roles")?;
     let ends = [role(one, size)?, role(other, size)?];
 
     let is_one_replica = matches!(ends[0], FaultTarget::Leader | FaultTarget::Replica(_));
     if is_one_replica && ends[0] == ends[1] {
-        return Err(item.refused("two different ends"));
+        return Err(cursor.refused("two different ends"));
     }
     Ok(ends)
 }
 
-fn give_up_reason(item: Item<'_>, _: ClusterSize) -> Result<GiveUpReason, BadInput> {
-    let named = GiveUpReason::ALL.into_iter().find(|reason| item.word() == Some(reason.name()));
-    named.ok_or_else(|| item.refused("lost, answer_lost, late, not_sent or crash"))
+fn give_up_reason(cursor: JsonCursor<'_>, _: ClusterSize) -> Result<GiveUpReason, BadInput> {
+    let named = GiveUpReason::ALL.into_iter().find(|reason| cursor.word() == Some(reason.name()));
+    named.ok_or_else(|| cursor.refused("lost, answer_lost, late, not_sent or crash"))
 }
 
-fn program_event(item: Item<'_>, _: ClusterSize) -> Result<ProgramEvent, BadInput> {
-    let named = ProgramEvent::ALL.into_iter().find(|event| item.word() == Some(event.name()));
-    named.ok_or_else(|| item.refused("dies, pauses or is_cut_off"))
+fn program_event(cursor: JsonCursor<'_>, _: ClusterSize) -> Result<ProgramEvent, BadInput> {
+    let named = ProgramEvent::ALL.into_iter().find(|event| cursor.word() == Some(event.name()));
+    named.ok_or_else(|| cursor.refused("dies, pauses or is_cut_off"))
 }

@@ -1,7 +1,7 @@
 //! Reads an action from JSON. Most readers follow from `declarations.rs`, and here are those that it names with
 //! `read_by`.
 
-use crate::json::{BadInput, Item, Json, Object};
+use crate::json::{BadInput, Json, JsonCursor, Object};
 use crate::kv::Op;
 use crate::raft::{NodeId, NodeSet};
 use crate::scenario::limits::{self, ClusterSize};
@@ -25,7 +25,7 @@ pub fn read_action(text: &str, replicas: u8, clients: u8) -> Result<Action, BadI
 impl Action {
     /// Like [`read_action`], from parsed JSON.
     pub fn from_json(json: &Json, size: ClusterSize) -> Result<Self, BadInput> {
-        let mut object = Item::root(json, "action").object()?;
+        let mut object = JsonCursor::root(json, "action").object()?;
         let action = action(&mut object, size)?;
         object.finish()?;
         Ok(action)
@@ -41,7 +41,7 @@ pub(in crate::scenario) fn action(object: &mut Object<'_>, size: ClusterSize) ->
 
 /// Not inlined, so that a first visit does not load the list of actions.
 #[inline(never)]
-fn unknown_action(name: Item<'_>) -> BadInput {
+fn unknown_action(name: JsonCursor<'_>) -> BadInput {
     let names: Vec<_> = ACTIONS.iter().map(|action| action.name).collect();
     name.refused(&one_of(&names))
 }
@@ -136,7 +136,7 @@ pub(super) fn request(keys: &mut Keys<'_, '_>) -> Result<(ClientId, Target, Aske
 ///
 /// # Errors
 /// If a key or value is missing, or the store would not accept it.
-pub fn op(what: Item<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInput> {
+pub fn op(what: JsonCursor<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInput> {
     Op::from_name(what.word().unwrap_or_default(), |field| limits::stored(object.need(field)?))
 }
 
@@ -151,8 +151,8 @@ pub(super) fn tune(Keys { object, size }: &mut Keys<'_, '_>) -> Result<(Settings
             let Row { key, kind, .. } = ROWS[nth];
             if let Kind::Disks = kind {
                 sync_of = limits::sync_of(&mut inner, *size, limits::sync_or_as_all)?;
-            } else if let Some(item) = can_change(nth).then(|| inner.get(key)).flatten() {
-                values[nth] = Some(kind.read(item)?);
+            } else if let Some(cursor) = can_change(nth).then(|| inner.get(key)).flatten() {
+                values[nth] = Some(kind.read(cursor)?);
             }
         }
         inner.finish()?;

@@ -1,6 +1,6 @@
 //! A scenario from JSON.
 
-use crate::json::{BadInput, Item, Json, Object, Unit, millis, prose};
+use crate::json::{BadInput, Json, JsonCursor, Object, Unit, millis, prose};
 use crate::raft::{self, Micros, ReadWay, Rules};
 use crate::scenario::action::read::action;
 use crate::scenario::captions::{captions, predicate};
@@ -47,22 +47,22 @@ impl Scenario {
     }
 
     fn read_over(defaults: Self, json: &Json) -> Result<Self, BadInput> {
-        let mut object = Item::root(json, "scenario").object()?;
+        let mut object = JsonCursor::root(json, "scenario").object()?;
         let mut scenario = read_own_keys(&mut object, defaults)?;
         if let Some(actions) = object.get("actions") {
             let size = scenario.cluster_size();
             scenario.script = in_order(
-                actions.items()?.map(|item| read_timed_actions(item, size)).collect::<Result<_, _>>()?,
+                actions.items()?.map(|cursor| read_timed_actions(cursor, size)).collect::<Result<_, _>>()?,
             );
         }
         object.set(&mut scenario.defenses, "defences_off", defenses)?;
-        object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
-        if let Some(item) = object.get("revision") {
-            scenario.revision = Revision::numbered(item.whole(1, Revision::NEWEST.number().into())? as u8);
+        object.set(&mut scenario.start_with_sessions, "start_with_sessions", JsonCursor::flag)?;
+        if let Some(cursor) = object.get("revision") {
+            scenario.revision = Revision::numbered(cursor.whole(1, Revision::NEWEST.number().into())? as u8);
         }
         scenario.layout = layout_keys::read(&mut object, scenario.cluster_size(), &mut scenario.warnings)?;
-        if let Some(item) = object.get("first_leader") {
-            scenario.first_leader = Some(scenario.read_first_leader(item)?);
+        if let Some(cursor) = object.get("first_leader") {
+            scenario.first_leader = Some(scenario.read_first_leader(cursor)?);
         }
         object.finish()?;
 
@@ -80,12 +80,12 @@ impl Scenario {
     }
 
     #[inline(never)]
-    fn read_first_leader(&self, item: Item<'_>) -> Result<Site, BadInput> {
-        let site = layout_keys::region_or_replica(item, self.cluster_size())?;
-        layout_keys::check_site(&site, &self.layout, item)?;
+    fn read_first_leader(&self, cursor: JsonCursor<'_>) -> Result<Site, BadInput> {
+        let site = layout_keys::region_or_replica(cursor, self.cluster_size())?;
+        layout_keys::check_site(&site, &self.layout, cursor)?;
 
         if self.layout.replicas_at(&site, self.roster().founders).is_empty() {
-            return Err(item.refused("a voter, or a region that has one"));
+            return Err(cursor.refused("a voter, or a region that has one"));
         }
         Ok(site)
     }
@@ -133,40 +133,40 @@ pub(super) fn is_from_our_writer(json: &Json) -> bool {
 }
 
 /// All defenses except the named ones.
-fn defenses(off: Item<'_>) -> Result<Defenses, BadInput> {
-    off.items()?.try_fold(Defenses::default(), |all, item| Ok(all.without(item.derived::<Defence>()?)))
+fn defenses(off: JsonCursor<'_>) -> Result<Defenses, BadInput> {
+    off.items()?.try_fold(Defenses::default(), |all, cursor| Ok(all.without(cursor.derived::<Defence>()?)))
 }
 
 /// Reads the texts, the members and the settings.
 fn read_own_keys(object: &mut Object<'_>, mut scenario: Scenario) -> Result<Scenario, BadInput> {
-    object.set(&mut scenario.title, "title", |item| prose(item, 200))?;
-    object.set(&mut scenario.about, "about", |item| prose(item, 2_000))?;
-    object.set(&mut scenario.section, "section", |item| prose(item, 60))?;
+    object.set(&mut scenario.title, "title", |cursor| prose(cursor, 200))?;
+    object.set(&mut scenario.about, "about", |cursor| prose(cursor, 2_000))?;
+    object.set(&mut scenario.section, "section", |cursor| prose(cursor, 60))?;
     scenario.shows = object.read("shows", predicate)?;
     object.set(&mut scenario.captions, "captions", captions)?;
     object.read("view", check_view)?;
     // Only editors use this key.
     object.get("$schema");
     object.set(&mut scenario.replicas, "replicas", limits::replicas)?;
-    if let Some(item) = object.get("voters").filter(|item| !item.is_null()) {
-        scenario.voters = Some(limits::voters(item, scenario.replicas)?);
+    if let Some(cursor) = object.get("voters").filter(|cursor| !cursor.is_null()) {
+        scenario.voters = Some(limits::voters(cursor, scenario.replicas)?);
     }
     object.set(&mut scenario.clients, "clients", limits::clients)?;
     object.set(&mut scenario.seed, "seed", limits::seed)?;
     read_settings(object, &mut scenario)?;
     // The page writes "never" as null.
-    if let Some(item) = object.get("end_ms").filter(|item| !item.is_null()) {
-        scenario.end = Some(limits::moment(item)?);
+    if let Some(cursor) = object.get("end_ms").filter(|cursor| !cursor.is_null()) {
+        scenario.end = Some(limits::moment(cursor)?);
     }
     scenario.warnings.extend(slow_heartbeat(&scenario.raft));
     Ok(scenario)
 }
 
 /// The view does not affect the run, so no [`Scenario`] holds it. The page reads it from the file.
-fn check_view(item: Item<'_>) -> Result<(), BadInput> {
-    match item.word().unwrap_or_default() {
+fn check_view(cursor: JsonCursor<'_>) -> Result<(), BadInput> {
+    match cursor.word().unwrap_or_default() {
         "ring" | "table" => Ok(()),
-        _ => Err(item.refused("\"ring\" or \"table\"")),
+        _ => Err(cursor.refused("\"ring\" or \"table\"")),
     }
 }
 
@@ -180,8 +180,8 @@ fn read_settings(object: &mut Object<'_>, scenario: &mut Scenario) -> Result<(),
 }
 
 /// All rules except the named ones.
-fn rules(off: Item<'_>) -> Result<Rules, BadInput> {
-    off.items()?.try_fold(Rules::default(), |rules, item| Ok(rules.without(limits::rule(item)?)))
+fn rules(off: JsonCursor<'_>) -> Result<Rules, BadInput> {
+    off.items()?.try_fold(Rules::default(), |rules, cursor| Ok(rules.without(limits::rule(cursor)?)))
 }
 
 /// Reads an object that holds settings, if it is there.
@@ -206,8 +206,8 @@ fn read_each(object: &mut Object<'_>, section: &str, scenario: &mut Scenario) ->
         let Row { key, kind, .. } = ROWS[nth];
         if let Kind::Disks = kind {
             read_disks(object, scenario)?;
-        } else if let Some(item) = object.get(key) {
-            scenario.places()[nth].put(kind.read(item)?);
+        } else if let Some(cursor) = object.get(key) {
+            scenario.places()[nth].put(kind.read(cursor)?);
         }
     }
     Ok(())
@@ -247,16 +247,16 @@ fn cs3700_workload(
 }
 
 /// The version of the CS 3700 grader.
-pub fn grader_version(item: Item<'_>) -> Result<GraderVersion, BadInput> {
-    Ok(if item.whole(1, 2)? == 1 { GraderVersion::V1 } else { GraderVersion::V2 })
+pub fn grader_version(cursor: JsonCursor<'_>) -> Result<GraderVersion, BadInput> {
+    Ok(if cursor.whole(1, 2)? == 1 { GraderVersion::V1 } else { GraderVersion::V2 })
 }
 
 /// An action with its time.
 ///
 /// # Errors
 /// What is wrong with it, and where.
-pub fn read_timed_actions(item: Item<'_>, size: ClusterSize) -> Result<TimedAction, BadInput> {
-    let mut object = item.object()?;
+pub fn read_timed_actions(cursor: JsonCursor<'_>, size: ClusterSize) -> Result<TimedAction, BadInput> {
+    let mut object = cursor.object()?;
     let at = limits::moment(object.need("at_ms")?)?;
     let timed = TimedAction { at, action: action(&mut object, size)? };
     object.finish()?;

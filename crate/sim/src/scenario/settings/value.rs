@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use crate::json::{BadInput, Item, Unit, millis, plain};
+use crate::json::{BadInput, JsonCursor, Unit, millis, plain};
 use crate::raft::{Micros, ReadWay};
 use crate::scenario::reads;
 
@@ -178,18 +178,18 @@ impl Kind {
     ///
     /// # Errors
     /// If it is of another kind, or out of range.
-    pub fn read(self, item: Item<'_>) -> Result<Value, BadInput> {
+    pub fn read(self, cursor: JsonCursor<'_>) -> Result<Value, BadInput> {
         Ok(match self {
-            Self::Flag => Value::Flag(item.flag()?),
-            Self::Whole(min, max) => Value::Whole(item.whole(min.into(), max.into())?),
+            Self::Flag => Value::Flag(cursor.flag()?),
+            Self::Whole(min, max) => Value::Whole(cursor.whole(min.into(), max.into())?),
             Self::Time(min, max) => {
-                Value::Time(item.time(Unit::MS, Micros(min.into()), Micros(max.into()))?)
+                Value::Time(cursor.time(Unit::MS, Micros(min.into()), Micros(max.into()))?)
             }
-            Self::Share => Value::Number(item.number(0.0, 1.0)?),
-            Self::Rate(max) => Value::Number(item.number(0.0, max.into())?),
-            Self::Way => Value::Way(reads(item)?),
+            Self::Share => Value::Number(cursor.number(0.0, 1.0)?),
+            Self::Rate(max) => Value::Number(cursor.number(0.0, max.into())?),
+            Self::Way => Value::Way(reads(cursor)?),
             Self::Range(min, max) => {
-                let (from, to) = item.times(Unit::MS, Micros(min.into()), Micros(max.into()))?;
+                let (from, to) = cursor.times(Unit::MS, Micros(min.into()), Micros(max.into()))?;
                 Value::Range(from, to)
             }
             Self::Disks => Value::Nothing,
