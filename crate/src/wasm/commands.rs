@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::kv::{Command, Mark, Op};
+use crate::kv::{Command, Op, SessionHeader};
 use crate::raft::{Entry, LogIndex, Message, Payload};
 use crate::sim::{Body, Slot};
 
@@ -48,7 +48,7 @@ impl CommandView {
         Self { kind, value: None, session: None, sequence: None }
     }
 
-    fn of_op(op: &Op, mark: Option<Mark>) -> Self {
+    fn of_op(op: &Op, header: Option<SessionHeader>) -> Self {
         let (kind, value) = match op {
             Op::Put { value, .. } => (CommandKind::Put, Some(value.to_string())),
             Op::Get { .. } => (CommandKind::Get, None),
@@ -57,14 +57,14 @@ impl CommandView {
             }
         };
 
-        let session = mark.map(|mark| mark.session.0 as f64);
-        Self { kind, value, session, sequence: mark.map(|mark| mark.sequence.0 as f64) }
+        let session = header.map(|header| header.session.0 as f64);
+        Self { kind, value, session, sequence: header.map(|header| header.sequence.0 as f64) }
     }
 
     fn of_entry(entry: &Entry) -> Self {
         let kind = match &entry.payload {
             Payload::Command(bytes) => match Command::decode(bytes) {
-                Ok(Command { op, mark }) => return Self::of_op(&op, mark),
+                Ok(Command { op, header }) => return Self::of_op(&op, header),
                 Err(_) => CommandKind::Other,
             },
             Payload::Internal(None) => CommandKind::Other,
@@ -122,7 +122,7 @@ impl Simulation {
         let mut view = MessageCommands::default();
 
         match self.moment.cluster.transport().envelope(Slot(slot)).map(|envelope| &envelope.body) {
-            Some(Body::Request { op, mark, .. }) => view.command = Some(CommandView::of_op(op, *mark)),
+            Some(Body::Request { op, header, .. }) => view.command = Some(CommandView::of_op(op, *header)),
             Some(Body::Raft(Message::AppendEntries { previous_index, entries, .. })) => {
                 for (index, entry) in (previous_index.0 + 1..).zip(entries.as_slice()) {
                     view.entries.push(CommandEntry::new(index, entry));

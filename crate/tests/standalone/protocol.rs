@@ -113,7 +113,7 @@ fn a_command_of_a_session_that_comes_again_is_not_carried_out_again() {
     let mut host = Host::of_five(json!({ "sessions_kept": 1 }));
     host.await_leader();
     let session = host.ask_leader("open_session", &json!({}))["session"].clone();
-    let mark = |fields: Value, sequence: u64| {
+    let header = |fields: Value, sequence: u64| {
         let mut marked = fields;
         marked["session"] = session.clone();
         marked["sequence"] = json!(sequence);
@@ -122,11 +122,11 @@ fn a_command_of_a_session_that_comes_again_is_not_carried_out_again() {
     };
     let swap = json!({ "key": "x", "expect": "", "value": "1" });
     for _ in 0..2 {
-        assert_eq!(host.ask_leader("compare_and_set", &mark(swap.clone(), 1))["type"], "ok");
+        assert_eq!(host.ask_leader("compare_and_set", &header(swap.clone(), 1))["type"], "ok");
     }
-    assert_eq!(host.ask_leader("compare_and_set", &mark(swap.clone(), 2))["type"], "fail");
+    assert_eq!(host.ask_leader("compare_and_set", &header(swap.clone(), 2))["type"], "fail");
     host.ask_leader("open_session", &json!({}));
-    let expired = host.ask_leader("put", &mark(put("x", "2"), 3));
+    let expired = host.ask_leader("put", &header(put("x", "2"), 3));
     assert_eq!((&expired["type"], &expired["sessionExpired"]), (&json!("fail"), &json!(true)));
 }
 

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use raft_playground::cs3700::wire::{self, Incoming};
 use raft_playground::json::Json;
-use raft_playground::kv::{Command, Mark, Op, Sequence, Text};
+use raft_playground::kv::{Command, Op, Sequence, SessionHeader, Text};
 use raft_playground::raft::{
     Appended, Configuration, Entries, Entry, LogIndex, Message, NodeId, NodeSet, Payload, Received, Round,
     Term,
@@ -48,15 +48,15 @@ fn op() -> impl Strategy<Value = Op> {
     ]
 }
 
-fn mark() -> impl Strategy<Value = Option<Mark>> {
-    let mark = (1..=GREATEST, 1..=GREATEST).prop_flat_map(|(session, sequence)| {
-        (0..=sequence).prop_map(move |unanswered| Mark {
+fn header() -> impl Strategy<Value = Option<SessionHeader>> {
+    let header = (1..=GREATEST, 1..=GREATEST).prop_flat_map(|(session, sequence)| {
+        (0..=sequence).prop_map(move |unanswered| SessionHeader {
             session: LogIndex(session),
             sequence: Sequence(sequence),
             unanswered: Sequence(unanswered),
         })
     });
-    option::of(mark)
+    option::of(header)
 }
 
 fn payload() -> impl Strategy<Value = Payload> {
@@ -64,7 +64,7 @@ fn payload() -> impl Strategy<Value = Payload> {
         Just(Payload::NO_OP),
         configuration().prop_map(|configuration| Payload::Internal(Some(configuration.into()))),
         any::<u8>().prop_map(|client| Payload::Command(Op::OpenSession { client }.encode())),
-        (op(), mark()).prop_map(|(op, mark)| Payload::Command(Command::encode(&op, mark))),
+        (op(), header()).prop_map(|(op, header)| Payload::Command(Command::encode(&op, header))),
         vec(any::<u8>(), 0..20).prop_map(|bytes| Payload::Command(bytes.into())),
     ]
 }

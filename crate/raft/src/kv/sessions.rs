@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 
 use crate::raft::LogIndex;
 
-use super::command::{Mark, Sequence};
+use super::command::{Sequence, SessionHeader};
 use super::op::{BadCommand, Reader, write_text};
 use super::store::Answer;
 
@@ -78,31 +78,31 @@ impl Sessions {
     }
 
     /// Finds out whether the command at `index` in the log was executed before.
-    pub(super) fn look_up(&mut self, index: LogIndex, mark: Mark) -> Lookup {
-        let Some(session) = self.find(mark.session) else { return Lookup::Expired };
+    pub(super) fn look_up(&mut self, index: LogIndex, header: SessionHeader) -> Lookup {
+        let Some(session) = self.find(header.session) else { return Lookup::Expired };
         session.used = index;
 
         // Each command says which answers the client has received. We no longer need those.
-        session.unanswered = session.unanswered.max(mark.unanswered);
+        session.unanswered = session.unanswered.max(header.unanswered);
         while let Some(oldest) = session.answers.first_entry()
             && *oldest.key() < session.unanswered
         {
             oldest.remove();
         }
 
-        match session.answers.get(&mark.sequence) {
+        match session.answers.get(&header.sequence) {
             Some(answer) => Lookup::Duplicate(answer.clone()),
-            None if mark.sequence >= session.unanswered => Lookup::New,
+            None if header.sequence >= session.unanswered => Lookup::New,
             None if session.unanswered >= LEAST_RANDOM_SEQUENCE => Lookup::Expired,
             None => Lookup::Forgotten,
         }
     }
 
     /// Stores the answer to a command that was executed.
-    pub(super) fn save_answer(&mut self, mark: Mark, answer: Answer) {
-        let Some(session) = self.find(mark.session) else { return };
-        session.last = session.last.max(mark.sequence);
-        session.answers.insert(mark.sequence, answer);
+    pub(super) fn save_answer(&mut self, header: SessionHeader, answer: Answer) {
+        let Some(session) = self.find(header.session) else { return };
+        session.last = session.last.max(header.sequence);
+        session.answers.insert(header.sequence, answer);
     }
 
     fn find(&mut self, id: LogIndex) -> Option<&mut Session> {
@@ -199,8 +199,12 @@ mod tests {
         Sessions::read(&mut Reader::new(bytes, 0))
     }
 
-    fn mark(session: u64, sequence: u64, unanswered: u64) -> Mark {
-        Mark { session: LogIndex(session), sequence: Sequence(sequence), unanswered: Sequence(unanswered) }
+    fn header(session: u64, sequence: u64, unanswered: u64) -> SessionHeader {
+        SessionHeader {
+            session: LogIndex(session),
+            sequence: Sequence(sequence),
+            unanswered: Sequence(unanswered),
+        }
     }
 
     fn open(count: u64, max: usize) -> Sessions {
@@ -218,20 +222,20 @@ mod tests {
     #[test]
     fn a_command_is_new_only_once_and_then_gets_its_first_answer() {
         let mut sessions = open(1, 4);
-        assert_eq!(sessions.look_up(LogIndex(2), mark(1, 1, 1)), Lookup::New);
-        sessions.save_answer(mark(1, 1, 1), Answer::Fail);
-        assert_eq!(sessions.look_up(LogIndex(3), mark(1, 1, 1)), Lookup::Duplicate(Answer::Fail));
+        assert_eq!(sessions.look_up(LogIndex(2), header(1, 1, 1)), Lookup::New);
+        sessions.save_answer(header(1, 1, 1), Answer::Fail);
+        assert_eq!(sessions.look_up(LogIndex(3), header(1, 1, 1)), Lookup::Duplicate(Answer::Fail));
     }
 
     #[test]
     fn commands_of_one_session_may_overtake_each_other() {
         // Dissertation §6.3: a client may have several commands in flight.
         let mut sessions = open(1, 4);
-        assert_eq!(sessions.look_up(LogIndex(2), mark(1, 3, 1)), Lookup::New);
-        sessions.save_answer(mark(1, 3, 1), Answer::Ok(None));
-        assert_eq!(sessions.look_up(LogIndex(3), mark(1, 1, 1)), Lookup::New);
-        sessions.save_answer(mark(1, 1, 1), Answer::Fail);
-        assert_eq!(sessions.look_up(LogIndex(4), mark(1, 3, 1)), Lookup::Duplicate(Answer::Ok(None)));
+        assert_eq!(sessions.look_up(LogIndex(2), header(1, 3, 1)), Lookup::New);
+        sessions.save_answer(header(1, 3, 1), Answer::Ok(None));
+        assert_eq!(sessions.look_up(LogIndex(3), header(1, 1, 1)), Lookup::New);
+        sessions.save_answer(header(1, 1, 1), Answer::Fail);
+        assert_eq!(sessions.look_up(LogIndex(4), header(1, 3, 1)), Lookup::Duplicate(Answer::Ok(None)));
         assert_eq!(sessions.iter().next().map(|session| session.last), Some(Sequence(3)));
     }
 
@@ -239,37 +243,37 @@ mod tests {
     fn commands_whose_answers_are_forgotten_do_not_become_new_again() {
         let mut sessions = open(1, 4);
         for sequence in 1..=3 {
-            assert_eq!(sessions.look_up(LogIndex(1 + sequence), mark(1, sequence, sequence)), Lookup::New);
-            sessions.save_answer(mark(1, sequence, sequence), Answer::Ok(None));
+            assert_eq!(sessions.look_up(LogIndex(1 + sequence), header(1, sequence, sequence)), Lookup::New);
+            sessions.save_answer(header(1, sequence, sequence), Answer::Ok(None));
         }
         assert_eq!(sessions.0[0].answers.len(), 1, "the third alone may come again");
-        assert_eq!(sessions.look_up(LogIndex(5), mark(1, 1, 1)), Lookup::Forgotten);
+        assert_eq!(sessions.look_up(LogIndex(5), header(1, 1, 1)), Lookup::Forgotten);
     }
 
     #[test]
     fn a_client_with_lower_numbers_learns_that_another_has_its_session() {
         let (low, high) = (LEAST_RANDOM_SEQUENCE.0, 1 << 40);
         let mut sessions = open(1, 4);
-        assert_eq!(sessions.look_up(LogIndex(2), mark(1, high, high)), Lookup::New);
-        sessions.save_answer(mark(1, high, high), Answer::Fail);
+        assert_eq!(sessions.look_up(LogIndex(2), header(1, high, high)), Lookup::New);
+        sessions.save_answer(header(1, high, high), Answer::Fail);
 
-        assert_eq!(sessions.look_up(LogIndex(3), mark(1, low, low)), Lookup::Expired);
-        assert_eq!(sessions.look_up(LogIndex(4), mark(1, high, high)), Lookup::Duplicate(Answer::Fail));
+        assert_eq!(sessions.look_up(LogIndex(3), header(1, low, low)), Lookup::Expired);
+        assert_eq!(sessions.look_up(LogIndex(4), header(1, high, high)), Lookup::Duplicate(Answer::Fail));
     }
 
     #[test]
     fn the_least_recently_used_session_expires() {
         let mut sessions = open(3, 3);
-        sessions.look_up(LogIndex(4), mark(1, 1, 1));
+        sessions.look_up(LogIndex(4), header(1, 1, 1));
         sessions.open(LogIndex(5), 0, 3);
         assert_eq!(ids(&sessions), [1, 3, 5]);
-        assert_eq!(sessions.look_up(LogIndex(6), mark(2, 1, 1)), Lookup::Expired);
+        assert_eq!(sessions.look_up(LogIndex(6), header(2, 1, 1)), Lookup::Expired);
         assert_eq!(ids(&open(5, 0)), [5], "the session that was just opened is kept in any case");
     }
 
     #[test]
     fn an_unknown_session_counts_as_expired() {
-        assert_eq!(open(2, 4).look_up(LogIndex(9), mark(7, 1, 1)), Lookup::Expired);
+        assert_eq!(open(2, 4).look_up(LogIndex(9), header(7, 1, 1)), Lookup::Expired);
     }
 
     proptest! {
@@ -277,11 +281,11 @@ mod tests {
         fn encoding_round_trips(commands in proptest::collection::vec((1..6_u64, 1..9_u64, 1..5_u64, 0..3_u8), 0..40)) {
             let mut sessions = open(5, 4);
             for ((session, sequence, unanswered, answer), index) in commands.into_iter().zip(6..) {
-                let mark = mark(session, sequence, unanswered);
-                if sessions.look_up(LogIndex(index), mark) == Lookup::New {
+                let session_header = header(session, sequence, unanswered);
+                if sessions.look_up(LogIndex(index), session_header) == Lookup::New {
                     let value = format!("{index}");
                     let answers = [Answer::Ok(None), Answer::Ok(Some(value.as_str().into())), Answer::Fail];
-                    sessions.save_answer(mark, answers[usize::from(answer)].clone());
+                    sessions.save_answer(session_header, answers[usize::from(answer)].clone());
                 }
             }
             prop_assert_eq!(decoded(&encoded(&sessions)), Ok(sessions));

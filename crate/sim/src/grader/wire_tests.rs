@@ -185,7 +185,7 @@ fn the_grader_believes_the_leader_named_in_an_answer_to_a_client() {
 fn the_grader_ignores_the_leader_named_by_a_client() {
     let mut wire = Wire::new(0.0);
     let id = RequestId(1);
-    let request = Body::Request { id, op: Rc::new(get()), mark: None, way: None };
+    let request = Body::Request { id, op: Rc::new(get()), header: None, way: None };
     wire.transport.send(Micros::ZERO, CLIENT.into(), S1.into(), Some(S3), request);
     assert_eq!(wire.transport.grader.believed_leader, None);
 }

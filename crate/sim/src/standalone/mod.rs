@@ -211,7 +211,7 @@ impl StandaloneReplica {
         Ok(())
     }
 
-    fn ask(&mut self, Request { asker, leader, op, mark, way }: Request) {
+    fn ask(&mut self, Request { asker, leader, op, header, way }: Request) {
         // A retry waits for the first attempt's answer, because each further session could make another client's expire.
         // An attempt from an earlier term does not count, since its entry may never be committed.
         let leader_term = self.replica.node().filter(|node| node.role() == Role::Leader).map(Node::term);
@@ -226,7 +226,7 @@ impl StandaloneReplica {
         // The replica only needs to tell clients apart, and the CS 3700 clients differ in these digits.
         let client = ClientId((asker.client.0 % 128) as u8);
         self.askers.push(Waiting { request: id, asker, opens_session_in });
-        let asked = (op.into(), mark, way);
+        let asked = (op.into(), header, way);
         self.work(|replica, around| replica.receive_request(client, leader, id, asked, around));
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use crate::kv::Mark;
+use crate::kv::SessionHeader;
 use crate::raft::{Appended, Entry, Message, Received, Round};
 use crate::scenario::Address;
 use crate::sim::network::envelope::{Body, Envelope, Kind, Reply};
@@ -34,10 +34,10 @@ pub fn fields(envelope: &Envelope) -> Vec<(&'static str, String)> {
     let mut fields = Fields::default();
     match &envelope.body {
         Body::Raft(message) => raft_fields(&mut fields, message, envelope.from),
-        Body::Request { id, op, mark, way } => {
+        Body::Request { id, op, header, way } => {
             fields.add("request", &id.0);
             fields.add("operation", op);
-            if let Some(Mark { session, sequence, .. }) = mark {
+            if let Some(SessionHeader { session, sequence, .. }) = header {
                 fields.add("session", session);
                 fields.add("sequence", &sequence.0);
             }

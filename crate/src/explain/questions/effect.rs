@@ -121,8 +121,8 @@ fn applied(case: Case<'_>, index: LogIndex, wanted: impl Fn(&Op) -> bool) -> Opt
     let mut entries = case.cluster.replicas().iter().filter_map(|replica| replica.log().entry(index));
     let Payload::Command(command) = &entries.find(|entry| entry.term == term)?.payload else { return None };
 
-    let Command { op, mark } = Command::decode(command).ok()?;
-    (wanted(&op) && (mark.is_none() || is_done_in_session(case, index))).then_some(op)
+    let Command { op, header } = Command::decode(command).ok()?;
+    (wanted(&op) && (header.is_none() || is_done_in_session(case, index))).then_some(op)
 }
 
 /// Whether the command of a session at this index was carried out. A repeat is not (§8).

@@ -17,9 +17,9 @@ pub(super) fn found(case: Case<'_>, operation: &ClientOperation, by: NodeId) -> 
     let (log, read_at) = (case.cluster.replica(by)?.log(), operation.entry);
     let write = |index: LogIndex| match &log.entry(index)?.payload {
         Payload::Command(command) => {
-            let Command { op, mark } = Command::decode(command).ok()?;
+            let Command { op, header } = Command::decode(command).ok()?;
             let writes = op.key() == Some(key) && op.is_write();
-            writes.then_some(Write { index, op, in_session: mark.is_some() })
+            writes.then_some(Write { index, op, in_session: header.is_some() })
         }
         Payload::Internal(_) => None,
     };

@@ -42,13 +42,13 @@ impl RetryKind {
         let requests = || latest_requests(cluster).filter(|operation| *operation.op == command.op);
         let first_retried = requests().position(ClientOperation::has_timed_out)?;
 
-        let id_of = |command: &Command| command.mark.map(|mark| (mark.session, mark.sequence));
+        let id_of = |command: &Command| command.header.map(|header| (header.session, header.sequence));
         let earlier_copies = (index.0.saturating_sub(MAX_SEARCHED as u64)..index.0)
             .filter_map(|earlier| command_at(log, earlier))
             .filter(|earlier| earlier.op == command.op && id_of(earlier) == id_of(command))
             .count();
 
-        if command.mark.is_some() {
+        if command.header.is_some() {
             let kind = if Law::AppliedOnce.holds(cluster) { Self::AppliedOnce } else { Self::AppliedAgain };
             return (earlier_copies > 0).then_some(kind);
         }

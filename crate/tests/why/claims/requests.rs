@@ -29,7 +29,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("first as entry # and last as entry #, because", |said, found| {
         let first = author(said, found.numbers[0])?;
         let requests: Vec<&Sent> = said.witness.messages.iter().filter(|sent| has_op(sent, first)).collect();
-        let has_session = matches!(requests.first()?.envelope.body, Body::Request { mark: Some(_), .. });
+        let has_session = matches!(requests.first()?.envelope.body, Body::Request { header: Some(_), .. });
         Some(
             found.numbers[0] < found.numbers[1]
                 && Rc::ptr_eq(first, author(said, found.numbers[1])?)

@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 
-use playground_raft::kv::{self, Command, DecodeCache, Mark, Op, Sequence, SessionRules, Store};
+use playground_raft::kv::{self, Command, DecodeCache, Op, Sequence, SessionHeader, SessionRules, Store};
 use playground_raft::raft::{
     self, Effect, Input, LogIndex, Message, Micros, Node, NodeId, Pace, Pacing, Payload, ReadId, ReadWay,
     Role, Roster, Rule, Settings,
@@ -20,7 +20,8 @@ use crate::replay::words::{KEY, name};
 use super::clients::Clients;
 
 /// The session and the number of the write that is retried.
-const RETRY_MARK: Mark = Mark { session: LogIndex(1), sequence: Sequence(1), unanswered: Sequence(1) };
+const RETRY_MARK: SessionHeader =
+    SessionHeader { session: LogIndex(1), sequence: Sequence(1), unanswered: Sequence(1) };
 
 #[derive(Clone)]
 struct Server {

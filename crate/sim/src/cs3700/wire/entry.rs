@@ -5,7 +5,7 @@
 //! `key` and no `op` is a put.
 
 use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
-use crate::kv::{Command, Mark, Op, Sequence};
+use crate::kv::{Command, Op, Sequence, SessionHeader};
 use crate::raft::{Configuration, Entries, Entry, LogIndex, Payload, Term};
 use crate::scenario::{self};
 
@@ -59,7 +59,7 @@ fn read_payload(object: &mut Object<'_>, book: &AddressBook) -> Result<Payload, 
             let allowed =
                 || format!("{}, open_session, no_op, configuration or unknown", Op::NAMES.join(", "));
             let op = read_op(what, object)?.ok_or_else(|| what.refused(&allowed()))?;
-            Payload::Command(Command::encode(&op, read_mark(&op, object)?))
+            Payload::Command(Command::encode(&op, read_session_header(&op, object)?))
         }
     })
 }
@@ -78,11 +78,11 @@ pub fn write_op(fields: Fields, name: &str, op: &Op) -> Fields {
     fields
 }
 
-fn write_command(fields: Fields, Command { op, mark }: &Command) -> Fields {
+fn write_command(fields: Fields, Command { op, header }: &Command) -> Fields {
     let fields = write_op(fields, "op", op);
-    match mark {
+    match header {
         None => fields,
-        Some(Mark { session, sequence, unanswered }) => fields
+        Some(SessionHeader { session, sequence, unanswered }) => fields
             .number("session", session.0)
             .number("sequence", sequence.0)
             .number("unanswered", unanswered.0),
@@ -99,7 +99,7 @@ fn read_op(what: JsonCursor<'_>, object: &mut Object<'_>) -> Result<Option<Op>, 
 }
 
 /// Reads a command's position in its client's session, if it has one.
-pub fn read_mark(op: &Op, object: &mut Object<'_>) -> Result<Option<Mark>, BadInput> {
+pub fn read_session_header(op: &Op, object: &mut Object<'_>) -> Result<Option<SessionHeader>, BadInput> {
     if matches!(op, Op::OpenSession { .. }) {
         return Ok(None);
     }
@@ -107,7 +107,7 @@ pub fn read_mark(op: &Op, object: &mut Object<'_>) -> Result<Option<Mark>, BadIn
     let session = LogIndex(session.whole(1, GREATEST_INTEGER)?);
     let sequence = object.need("sequence")?.whole(1, GREATEST_INTEGER)?;
     let unanswered = Sequence(object.need("unanswered")?.whole(0, sequence)?);
-    Ok(Some(Mark { session, sequence: Sequence(sequence), unanswered }))
+    Ok(Some(SessionHeader { session, sequence: Sequence(sequence), unanswered }))
 }
 
 pub fn write_configuration(fields: Fields, of: Configuration, book: &AddressBook) -> Fields {

@@ -2,13 +2,13 @@
 //! Unknown keys are ignored, since other clients may send extra fields.
 
 use crate::json::{BadInput, GREATEST_INTEGER, Json, JsonCursor, Object};
-use crate::kv::{Mark, Op};
+use crate::kv::{Op, SessionHeader};
 use crate::raft::{NodeId, ReadWay};
 use crate::scenario::{self};
 use crate::sim::Reply;
 
 use super::WireAddress;
-use super::entry::read_mark;
+use super::entry::read_session_header;
 use super::fields::Fields;
 
 /// Max length of a request id, in bytes.
@@ -42,7 +42,7 @@ pub struct Request {
     /// What.
     pub op: Op,
     /// Its place in the client's session, if that has one.
-    pub mark: Option<Mark>,
+    pub header: Option<SessionHeader>,
     /// How to serve a get, if the client specifies it.
     pub way: Option<ReadWay>,
 }
@@ -61,11 +61,11 @@ pub fn read(
         let allowed = || format!("{} or open_session from a client", Op::NAMES.join(", "));
         scenario::op(what, object)?.ok_or_else(|| what.refused(&allowed()))?
     };
-    let mark = read_mark(&op, object)?;
+    let header = read_session_header(&op, object)?;
 
     // Such a client relies on its numbers, but a retry of its write would be executed again.
     if op.is_write()
-        && mark.is_none()
+        && header.is_none()
         && let Some(number) = object.get("sequence").or_else(|| object.get("unanswered"))
     {
         let message = "this number needs \"session\", from the answer to open_session";
@@ -73,7 +73,7 @@ pub fn read(
     }
 
     let way = if let Op::Get { .. } = op { object.read("read", scenario::reads)? } else { None };
-    Ok(Request { asker: Asker { client, id }, leader, op, mark, way })
+    Ok(Request { asker: Asker { client, id }, leader, op, header, way })
 }
 
 fn read_id(cursor: JsonCursor<'_>) -> Result<Mid, BadInput> {

@@ -276,11 +276,11 @@ impl Cluster {
                 let due = self.replicas[to.index()].next_due();
                 self.wake_at(to, due);
             }
-            &Body::Request { id, ref op, mark, way } => {
+            &Body::Request { id, ref op, header, way } => {
                 let (Address::Client(client), Address::Replica(to)) = (from, to) else { return };
                 self.clients.time_request(id, envelope.sent, envelope.arrives.min(self.now));
                 self.with_replica(to, |replica, context| {
-                    replica.receive_request(client, leader, id, (Rc::clone(op), mark, way), context);
+                    replica.receive_request(client, leader, id, (Rc::clone(op), header, way), context);
                 });
             }
             &Body::Answer { id, ref reply, entry } => {

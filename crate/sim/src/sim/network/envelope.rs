@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::kv::{Command, Digest, Mark, Op, Text};
+use crate::kv::{Command, Digest, Op, SessionHeader, Text};
 use crate::raft::{Appended, Entries, LogIndex, Message, Micros, NodeId, ReadWay, Received, Term};
 use crate::scenario::{Address, MessageId};
 
@@ -49,7 +49,7 @@ pub enum Body {
         /// The operation, shared with the client's history.
         op: Rc<Op>,
         /// Its session and sequence number, if the client has a session.
-        mark: Option<Mark>,
+        header: Option<SessionHeader>,
         /// How to answer a get, if the client chose a way.
         way: Option<ReadWay>,
     },
@@ -287,8 +287,8 @@ impl Body {
                     hash.mix(offset ^ bytes.rotate_left(32));
                 }
             }
-            Self::Request { op, mark, way, .. } => {
-                hash.mix_bytes(&Command::encode(op, *mark));
+            Self::Request { op, header, way, .. } => {
+                hash.mix_bytes(&Command::encode(op, *header));
                 if let Some(way) = way {
                     hash.mix(*way as u64);
                 }

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::kv::{Answer, Command, Mark, Op};
+use crate::kv::{Answer, Command, Op, SessionHeader};
 use crate::raft::{Input, LogIndex, Node, NodeId, Payload, ReadId, ReadWay, Term};
 use crate::scenario::{ClientId, GraderVersion};
 use crate::sim::network::envelope::{Body, Reply, RequestId};
@@ -47,7 +47,7 @@ pub(in crate::sim) struct Request {
     client: ClientId,
     id: RequestId,
     pub(in crate::sim) op: Rc<Op>,
-    mark: Option<Mark>,
+    header: Option<SessionHeader>,
     way: Option<ReadWay>,
 }
 
@@ -139,10 +139,10 @@ impl Replica {
         client: ClientId,
         named: Option<NodeId>,
         request: RequestId,
-        (op, mark, way): (Rc<Op>, Option<Mark>, Option<ReadWay>),
+        (op, header, way): (Rc<Op>, Option<SessionHeader>, Option<ReadWay>),
         context: &mut ReplicaContext<'_>,
     ) {
-        let request = Request { client, id: request, op, mark, way };
+        let request = Request { client, id: request, op, header, way };
         let leader = self.node.as_ref().and_then(Node::leader);
         let is_other_leader = leader.is_some() && leader != Some(self.id());
         let requests = &mut self.host.requests;
@@ -244,7 +244,7 @@ impl Replica {
             return;
         }
 
-        let command = Payload::Command(Command::encode(&request.op, request.mark));
+        let command = Payload::Command(Command::encode(&request.op, request.header));
 
         // Register the request before the step, because a cluster of one commits at once.
         let proposal = Proposal { index: node.log().last_index().next(), term: node.term(), request };
