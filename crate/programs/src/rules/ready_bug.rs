@@ -24,7 +24,7 @@ pub enum ReadyBug {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
     pub faults_end: Micros,
-    pub members: Box<[Standing]>,
+    pub members: Box<[MemberState]>,
     pub leader: Option<NodeId>,
     /// What the last call of `Propose` has returned, if that was an error.
     pub refusal: Option<Box<str>>,
@@ -34,7 +34,7 @@ pub struct Stall {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct MemberState {
     pub id: NodeId,
     pub term: i64,
     pub applied: usize,

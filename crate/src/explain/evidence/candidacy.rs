@@ -56,7 +56,7 @@ impl Ballot {
 }
 
 /// Candidates and pre-candidates, latest term first.
-pub(crate) fn standing(case: Case<'_>) -> impl Iterator<Item = &Node> {
+pub(crate) fn candidates(case: Case<'_>) -> impl Iterator<Item = &Node> {
     let mut nodes: Vec<&Node> = case.nodes().filter(|node| stands(node)).collect();
     nodes.sort_by_key(|node| (std::cmp::Reverse(node.term()), node.id()));
     nodes.into_iter()

@@ -7,11 +7,11 @@ use crate::explain::laws::Law;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, Node, NodeId, Role, Rule};
 use crate::sim::{Address, ClientId, Record, RecordKind, RequestId};
 
-use super::{entry, host, late, leader, message, request, standing, vote};
+use super::{election, entry, host, late, leader, message, request, vote};
 
 /// Where to look for the causes of an event.
 enum Cause {
-    Standing(NodeId),
+    Candidacy(NodeId),
     Election,
     EndOfLeadership(NodeId),
     Vote(NodeId),
@@ -31,7 +31,7 @@ impl Cause {
             (Some(Address::Replica(who)), RecordKind::Node(event)) => match event {
                 Event::BecameCandidate { .. }
                 | Event::BecamePreCandidate { .. }
-                | Event::HeardNoLeader { .. } => Self::Standing(who),
+                | Event::HeardNoLeader { .. } => Self::Candidacy(who),
                 Event::BecameLeader { .. } => Self::Election,
                 Event::BecameFollower { was: Role::Leader, .. }
                 | Event::LostQuorum { .. }
@@ -69,7 +69,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
     let description = case.describe(number);
     let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     match Cause::of(&record) {
-        Some(Cause::Standing(who)) => standing::started(case, who, number),
+        Some(Cause::Candidacy(who)) => election::started(case, who, number),
         Some(Cause::Election) => {
             answer.because(leader::won(case, number)).because(leadership::ended_before(case, number))
         }

@@ -270,7 +270,7 @@ pub(super) fn verdict_for_none(diagnosis: &Diagnosis<'_>) -> String {
 
     let state = if cause.faults != Faults::default() {
         diagnosis.clause(Tense::Present)
-    } else if let Some(first) = candidacy::standing(*case).next() {
+    } else if let Some(first) = candidacy::candidates(*case).next() {
         format!("{} is still waiting for votes", first.id())
     } else {
         "the replicas are waiting for an election timer to run out".into()
@@ -280,7 +280,7 @@ pub(super) fn verdict_for_none(diagnosis: &Diagnosis<'_>) -> String {
 
 /// What an election waits for, most important reason first. Each candidate has more to say when it is asked itself.
 pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
-    let first = candidacy::standing(case).next();
+    let first = candidacy::candidates(case).next();
     let mut of_candidate = first.map_or_default(|node| candidacy::reasons(case, node)).into_iter();
 
     let mut reasons: Vec<Reason> = case.nodes().filter_map(|node| replaced(case, node)).collect();

@@ -2,6 +2,7 @@
 
 mod committed;
 mod effect;
+mod election;
 mod entry;
 mod event;
 mod found;
@@ -14,7 +15,6 @@ mod read;
 mod replica;
 mod request;
 mod served;
-mod standing;
 mod vote;
 
 use crate::explain::answer::{Answer, Question, Reason};
@@ -37,7 +37,7 @@ pub fn explain(question: Question, case: Case<'_>) -> Answer {
             Some(measured) => outage::explain(case, measured),
             None => Answer::of("This run was not measured."),
         },
-        Question::Election { replica } => standing::explain(case, replica),
+        Question::Election { replica } => election::explain(case, replica),
         Question::Request { client, number } => request::explain(case, client, number),
         Question::Replica { replica } => replica::explain(case, replica),
         Question::Message { message } => message::explain(case, message),

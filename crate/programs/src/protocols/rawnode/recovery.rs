@@ -3,7 +3,7 @@
 use crate::engine::action::{Action, put};
 use crate::raft::Micros;
 use crate::rules::finding::{Finding, Kind};
-use crate::rules::ready_bug::{ReadyBug, Stall, Standing};
+use crate::rules::ready_bug::{MemberState, ReadyBug, Stall};
 use crate::rules::stalls::Diagnosis;
 use crate::rules::stalls::stuck::LateCommands;
 use crate::run::observer::Observer;
@@ -52,12 +52,12 @@ impl Probe for RawNodeAdapter {
             return;
         }
         let leader = inspector.leader(observer);
-        let standing = |id| Standing {
+        let state_of = |id| MemberState {
             id,
             term: monitor.state(id).term.unwrap_or_default(),
             applied: monitor.services.applied_by(id),
         };
-        let members = inspector.members.all().iter().map(standing).collect();
+        let members = inspector.members.all().iter().map(state_of).collect();
         let last_command = format!("{LATE}{}", round.number);
         let refusal =
             self.refusal.clone().filter(|(command, _)| *command == last_command).map(|(_, why)| why.into());

@@ -1,7 +1,7 @@
 //! The sentences of bugs in a `Ready`.
 
 use crate::engine::message::Names;
-use crate::rules::ready_bug::{ReadyBug, Stall, Standing};
+use crate::rules::ready_bug::{MemberState, ReadyBug, Stall};
 
 use super::stalls::{Delivery, MARKED_LINE, why_stalled};
 use super::title::Title;
@@ -34,7 +34,7 @@ fn of_stall(
     Stall { faults_end, members, leader, refusal, transferee, why }: &Stall,
     names: &Names,
 ) -> String {
-    let standing = |&Standing { id, term, applied }: &Standing| {
+    let describe = |&MemberState { id, term, applied }: &MemberState| {
         format!("{} is in term {term} at index {applied}", names.of(id))
     };
     let leads =
@@ -49,7 +49,7 @@ fn of_stall(
     format!(
         "All nodes have been up and connected since {}, but no new command is applied by all members. {}. {leads}{}{}{}",
         seconds(*faults_end),
-        list(members.iter().map(standing)),
+        list(members.iter().map(describe)),
         refusal.unwrap_or_default(),
         transfer.unwrap_or_default(),
         why_stalled(why.as_ref(), names, Delivery::Ready, MARKED_LINE),
