@@ -50,7 +50,7 @@ fn the_files_of_programs_have_no_import_cycle() {
 #[test]
 fn the_search_imports_no_single_protocol() {
     for source in sources("src").iter().filter(|source| source.module == "search") {
-        for protocol in ["cs3700", "lab", "kv", "rawnode"] {
+        for protocol in ["cs3700", "mit", "kv", "rawnode"] {
             let module = format!("protocols::{protocol}");
             let is_imported = source.paths().any(|path| path.starts_with(&module));
             assert!(!is_imported, "{} must not use crate::{module}", source.name());

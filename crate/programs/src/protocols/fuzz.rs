@@ -2,7 +2,7 @@
 
 use crate::engine::random::Bytes;
 
-use super::{cs3700, kv, lab, rawnode};
+use super::{cs3700, kv, mit, rawnode};
 
 /// The first byte chooses the protocol.
 ///
@@ -11,7 +11,7 @@ use super::{cs3700, kv, lab, rawnode};
 pub fn program(bytes: &[u8]) {
     let mut bytes = Bytes(bytes.iter());
     let protocols: [fn(Bytes<'_>); 4] =
-        [cs3700::fuzz::program, lab::fuzz::program, kv::fuzz::program, rawnode::fuzz::program];
+        [cs3700::fuzz::program, mit::fuzz::program, kv::fuzz::program, rawnode::fuzz::program];
     bytes.pick(&protocols)(bytes);
 }
 

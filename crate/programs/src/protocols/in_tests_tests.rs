@@ -12,7 +12,7 @@ use crate::sim::{self, SettingsChange};
 
 use super::cs3700::Course;
 use super::kv::Kv;
-use super::lab::Lab;
+use super::mit::Lab;
 use super::rawnode::RawNode;
 
 /// The first kind is the bug, and the others follow it. Times are in ms.

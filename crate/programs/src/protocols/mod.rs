@@ -6,7 +6,7 @@ pub mod fuzz;
 #[cfg(test)]
 mod in_tests_tests;
 pub mod kv;
-pub mod lab;
+pub mod mit;
 pub mod rawnode;
 pub mod recorded;
 
@@ -50,7 +50,7 @@ macro_rules! protocols {
 protocols! {
     #[serde(rename = "course")]
     Cs3700(cs3700::Course),
-    Lab(lab::Lab),
+    Lab(mit::Lab),
     Kv(kv::Kv),
     RawNode(rawnode::RawNode),
 }

@@ -14,7 +14,7 @@ use crate::engine::process::{Key, SourceLocation, VariableChange};
 use crate::engine::rpc::Rpc;
 use crate::engine::traffic::STORM;
 use crate::json::{Json, to_json};
-use crate::protocols::lab::{self, LabAdapter, PlaceId, Profile, Report, read_wire};
+use crate::protocols::mit::{self, LabAdapter, PlaceId, Profile, Report, read_wire};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::finding::{Finding, Kind};
 use crate::run::adapter::{Adapter, Baseline, Launch, ServiceLaunch};
@@ -75,7 +75,7 @@ pub struct KvAdapter {
 impl KvAdapter {
     /// Without a profile, the run is the baseline run.
     pub fn new(count: u8, max_raft_state: Option<u32>, profile: Option<Profile>, records: bool) -> Self {
-        let raft = LabAdapter::new(count, lab::Part::D, 0, profile, records);
+        let raft = LabAdapter::new(count, mit::Part::D, 0, profile, records);
         let mut clerks = Clerks::new(NodeSet::first(count));
         for id in NodeSet::first(count).iter() {
             clerks.log.tick(Micros::ZERO);

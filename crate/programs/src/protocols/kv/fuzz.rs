@@ -6,7 +6,7 @@ use crate::engine::action::Action;
 use crate::engine::client_action::{ClientAction, Verb};
 use crate::engine::process::{Output, Step};
 use crate::engine::random::Bytes;
-use crate::protocols::lab;
+use crate::protocols::mit;
 use crate::raft::Micros;
 use crate::run::RunSetup;
 use crate::run::adapter::Baseline;
@@ -51,7 +51,7 @@ fn report(bytes: &mut Bytes<'_>) -> Value {
         17 | 18 => {
             json!({"returned": {"clerk": clerk, "value": value, "version": call, "err": bytes.pick(&ERRORS), "place": place}})
         }
-        _ => lab::fuzz::report(bytes),
+        _ => mit::fuzz::report(bytes),
     }
 }
 
@@ -61,7 +61,7 @@ fn report(bytes: &mut Bytes<'_>) -> Value {
 /// Only if the run does.
 pub fn program(mut bytes: Bytes<'_>) {
     let profile = ServiceProfile {
-        raft: lab::fuzz::profile(&mut bytes),
+        raft: mit::fuzz::profile(&mut bytes),
         has_versions: bytes.below(2) == 0,
         takes_snapshots: true,
     };

@@ -1,7 +1,7 @@
 //! The key-value service of MIT's lab: `kvraft` of 2020 to 2024, and `kvraft1` with `rsm` from 2025.
 //!
 //! Each replica is the student's server above its Raft, and one more process holds all the clerks. The Raft is watched by
-//! the protocol `lab`. What happens above it arrives as a [`report::ServiceReport`].
+//! the protocol `mit`. What happens above it arrives as a [`report::ServiceReport`].
 //!
 //! - [`adapter`]: hands each report to the file that it concerns.
 //! - [`numbering`], [`servers`]: what Raft holds and delivers.

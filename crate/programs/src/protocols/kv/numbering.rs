@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::protocols::lab::Slot;
+use crate::protocols::mit::Slot;
 use crate::raft::NodeId;
 
 /// The place of a command in [`Numbering::commands`].

@@ -5,7 +5,7 @@
 
 use serde::Deserialize;
 
-use crate::protocols::lab::{PlaceId, Report};
+use crate::protocols::mit::{PlaceId, Report};
 
 /// Of a snapshot's bytes; 0 for none.
 pub type Checksum = i64;

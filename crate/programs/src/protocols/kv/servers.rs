@@ -11,7 +11,7 @@ use crate::engine::message::Message;
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::Command;
 use crate::observe::observation::Observation;
-use crate::protocols::lab::{Blocked, LabAdapter, PlaceId, Report};
+use crate::protocols::mit::{Blocked, LabAdapter, PlaceId, Report};
 use crate::raft::{Micros, NodeId};
 use crate::report::key_value::cut;
 use crate::rules::finding::{Finding, Kind};

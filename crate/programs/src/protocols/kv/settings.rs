@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::json::{BadInput, Json};
 use crate::observe::visibility::{Need, Visibility};
-use crate::protocols::lab::Part;
+use crate::protocols::mit::Part;
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
 use crate::report::findings::{BugReport, Severity};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::protocols::lab::lack_of_progress;
+use crate::protocols::mit::lack_of_progress;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::finding::{Finding, Holder, Kind};
 use crate::rules::key_value::{Layer, Wrong};

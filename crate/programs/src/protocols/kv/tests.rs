@@ -5,7 +5,7 @@ use crate::engine::message::Datagram;
 use crate::engine::network::Flight;
 use crate::engine::random::Random;
 use crate::observe::visibility::Visibility;
-use crate::protocols::lab::{Profile, Slot};
+use crate::protocols::mit::{Profile, Slot};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::title::Title;
 use crate::rules::finding::{Finding, Kind};

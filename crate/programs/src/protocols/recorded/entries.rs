@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::engine::fields::omitted_items;
 use crate::engine::process::SourceLocation;
 use crate::json::Json;
-use crate::protocols::lab::{PlaceId, Report};
+use crate::protocols::mit::{PlaceId, Report};
 use crate::raft::Micros;
 use crate::service::events::{ServiceEvent, ServiceRequest};
 

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::protocols::lab::{BaselineRun, Profile};
+use crate::protocols::mit::{BaselineRun, Profile};
 use crate::service::waits::Calm;
 
 use super::culprits::{self, Culprit};

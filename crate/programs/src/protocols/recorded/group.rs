@@ -11,7 +11,7 @@ use crate::json::{Json, to_json};
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
 use crate::observe::visibility::Visibility;
-use crate::protocols::lab::{LabAdapter, Part, Profile, Report, number_of};
+use crate::protocols::mit::{LabAdapter, Part, Profile, Report, number_of};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::actions::ActionLine;
 use crate::report::evidence::{Evidence, Numbered, Past, Reader};

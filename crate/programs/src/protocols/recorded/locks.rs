@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::engine::message::Names;
 use crate::engine::process::SourceLocation;
-use crate::protocols::lab::PlaceId;
+use crate::protocols::mit::PlaceId;
 use crate::raft::{Micros, NodeId};
 use crate::report::words::seconds;
 use crate::rules::finding::{Explanation, Finding, Goroutine, Hold, Holder, Kind};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
-use crate::protocols::lab::{PlaceId, Report};
+use crate::protocols::mit::{PlaceId, Report};
 use crate::raft::{Micros, NodeId};
 use crate::rules::finding::{Finding, Kind};
 use crate::sim::Address;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::engine::playback::DropReason;
 use crate::engine::rpc::RpcKind;
-use crate::protocols::lab::{Profile, Report, kind_of, number_of};
+use crate::protocols::mit::{Profile, Report, kind_of, number_of};
 use crate::raft::{Micros, NodeId};
 use crate::report::actions::ActionLine;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::engine::message::Names;
 use crate::engine::rpc::{Command, Rpc, RpcKind};
 use crate::observe::visibility::Need;
-use crate::protocols::lab::SlownessEvidence;
+use crate::protocols::mit::SlownessEvidence;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::stalls::{Delivery, MARKED_LINE, why_stalled};
 use crate::report::words::{list, seconds};

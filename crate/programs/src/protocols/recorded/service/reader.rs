@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::engine::client_action::Verb;
 use crate::engine::process::SourceLocation;
 use crate::json::Json;
-use crate::protocols::lab::Report;
+use crate::protocols::mit::Report;
 use crate::protocols::recorded::entries::{Entry, group_name};
 use crate::rules::key_value::ClerkOp;
 use crate::service::bodies::{number_of, text_of};
