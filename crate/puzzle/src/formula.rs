@@ -3,7 +3,7 @@
 use batsat::{Callbacks, ClauseKind, Lit, Solver, SolverInterface, SolverOpts, lbool};
 
 use super::drawing::{Puzzle, PuzzleLeader};
-use super::history::Step;
+use super::history::HistoryStep;
 use super::logs::{Log, quorum};
 
 /// The term that stands for an empty slot.
@@ -352,7 +352,7 @@ impl Formula {
     }
 
     /// After a search that found a history: its terms that have a leader.
-    pub fn steps(&self) -> Vec<Step> {
+    pub fn steps(&self) -> Vec<HistoryStep> {
         let length = |log: &Slots| log.iter().take_while(|slot| !self.is_true(slot[0])).count();
         let step = |now: &Term| {
             let term = now.number;
@@ -361,7 +361,7 @@ impl Formula {
             let followers =
                 (0..now.logs.len()).filter(|&one| one != leader && self.is_true(now.changes[one]));
             let copies = followers.map(|follower| (follower, length(&now.logs[follower]))).collect();
-            Some(Step { term, leader, appends, copies })
+            Some(HistoryStep { term, leader, appends, copies })
         };
         self.terms.iter().filter_map(step).collect()
     }

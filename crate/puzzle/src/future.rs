@@ -10,7 +10,7 @@ use batsat::Lit;
 
 use super::drawing::Puzzle;
 use super::formula::{Bounds, Formula, Outcome};
-use super::history::{History, Step};
+use super::history::{History, HistoryStep};
 use super::logs::{Log, electable, rank, shared_by_electable};
 use super::past;
 
@@ -94,7 +94,7 @@ impl Futures {
     }
 
     /// After a search that found a future for `prefix`: one with as few terms as possible.
-    fn shortest(&mut self, prefix: &[u8]) -> Vec<Step> {
+    fn shortest(&mut self, prefix: &[u8]) -> Vec<HistoryStep> {
         let mut steps = self.formula.steps();
         while let Some(first) = steps.iter().find(|step| step.term > self.drawn_at) {
             self.assumed.push(!self.formula.active(first.term));
@@ -114,7 +114,7 @@ pub fn losing(puzzle: &Puzzle, known: History, prefix: &[u8], conflicts: u64) ->
     let mut history = known;
     if let Some(leader) = electable(&logs).into_iter().find(|&winner| !logs[winner].starts_with(prefix)) {
         let term = history.past.last().map_or(0, |step| step.term) + 1;
-        history.future.push(Step { term, leader, appends: 0, copies: Vec::new() });
+        history.future.push(HistoryStep { term, leader, appends: 0, copies: Vec::new() });
     } else if puzzle.all_logs().is_some() && is_proved_safe(&logs, prefix) {
         return Err(Outcome::Impossible);
     } else {

@@ -9,7 +9,7 @@ use super::logs::{Log, grants, quorum};
 
 /// A term that has a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct HistoryStep {
     pub term: u8,
     pub leader: usize,
     /// How many entries the leader appends.
@@ -18,7 +18,7 @@ pub struct Step {
     pub copies: Vec<(usize, usize)>,
 }
 
-impl Step {
+impl HistoryStep {
     /// The replicas that vote for the leader, itself included.
     pub fn voters(&self, logs: &[Log], absent: Option<usize>) -> Vec<usize> {
         let votes = |&voter: &usize| Some(voter) != absent && grants(&logs[voter], &logs[self.leader]);
@@ -48,8 +48,8 @@ impl Step {
 /// How a cluster gets from empty logs to a puzzle's logs, and perhaps how it goes on from there.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    pub past: Vec<Step>,
-    pub future: Vec<Step>,
+    pub past: Vec<HistoryStep>,
+    pub future: Vec<HistoryStep>,
 }
 
 impl History {
@@ -103,9 +103,9 @@ impl History {
 }
 
 /// The steps with one thing left out, in every way.
-fn shorter(steps: &[Step]) -> Vec<Vec<Step>> {
+fn shorter(steps: &[HistoryStep]) -> Vec<Vec<HistoryStep>> {
     let mut all = Vec::new();
-    let mut add = |change: &dyn Fn(&mut Vec<Step>)| {
+    let mut add = |change: &dyn Fn(&mut Vec<HistoryStep>)| {
         let mut changed = steps.to_vec();
         change(&mut changed);
         all.push(changed);

@@ -13,7 +13,7 @@ use crate::sim::{
 };
 
 use super::drawing::{Puzzle, default_name};
-use super::history::{History, Step};
+use super::history::{History, HistoryStep};
 use super::logs::Log;
 use super::{story, words};
 
@@ -212,7 +212,7 @@ impl Writer {
     }
 
     /// Plays one term. Unless its leader `stays`, it ends with that leader's crash and restart.
-    fn term(&mut self, step: &Step, absent: Option<usize>, stays: bool) -> Option<()> {
+    fn term(&mut self, step: &HistoryStep, absent: Option<usize>, stays: bool) -> Option<()> {
         let before = logs_of(self.run.cluster());
         let leader = self.puzzle.name(step.leader).to_owned();
         let mut election = story::election(&self.puzzle, step, &before, absent);
@@ -261,7 +261,7 @@ impl Writer {
     }
 
     /// Lets the new leader append its entries, and cuts off each follower when it has its share.
-    fn replicate(&mut self, step: &Step, before: &[Log], absent: Option<usize>) -> Option<()> {
+    fn replicate(&mut self, step: &HistoryStep, before: &[Log], absent: Option<usize>) -> Option<()> {
         let mut after = before.to_vec();
         step.apply(&mut after);
         let own = &after[step.leader];

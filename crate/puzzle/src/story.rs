@@ -1,12 +1,12 @@
 //! Tells what happens in a term.
 
 use super::drawing::Puzzle;
-use super::history::{History, Step};
+use super::history::{History, HistoryStep};
 use super::logs::{Log, shared};
 use super::words;
 
 /// "S1 wins term 3 with votes from S2 and S3."
-pub fn election(puzzle: &Puzzle, step: &Step, before: &[Log], absent: Option<usize>) -> String {
+pub fn election(puzzle: &Puzzle, step: &HistoryStep, before: &[Log], absent: Option<usize>) -> String {
     let mut voters = step.voters(before, absent);
     voters.retain(|&voter| voter != step.leader);
     let votes = words::plural(voters.len(), "a vote", "votes");
@@ -19,7 +19,7 @@ pub fn election(puzzle: &Puzzle, step: &Step, before: &[Log], absent: Option<usi
 }
 
 /// "S1 appends entries 3 and 4. It replicates its log to S2 up to index 3."
-pub fn replication(puzzle: &Puzzle, step: &Step, before: &[Log]) -> String {
+pub fn replication(puzzle: &Puzzle, step: &HistoryStep, before: &[Log]) -> String {
     let mut after = before.to_vec();
     step.apply(&mut after);
     let (leader, length) = (puzzle.name(step.leader), after[step.leader].len());

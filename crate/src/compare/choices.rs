@@ -7,7 +7,7 @@ use crate::raft::{Micros, Rule};
 use crate::scenario::settings::{Kind, ROWS, WORDS};
 
 use super::json_path::{get, items, number, pairs, texts};
-use super::source::{Source, Step};
+use super::source::{Source, SourceStep};
 use super::variation::{Quantity, json_number, typed};
 use super::words::{describe, setting_label, time};
 
@@ -160,7 +160,7 @@ impl<'a> List<'a> {
 
     fn add_actions(&mut self) {
         let steps = &self.source.steps;
-        let is_offered = |step: &Step| match step.name() {
+        let is_offered = |step: &SourceStep| match step.name() {
             "request" => false,
             "tune" => step.is_by_role,
             _ => !step.is_about_message(),
@@ -179,7 +179,7 @@ impl<'a> List<'a> {
     }
 
     /// The key, the label and the values of each of an action's options.
-    fn options_of(&self, step: &Step) -> Vec<(String, &'static str, String)> {
+    fn options_of(&self, step: &SourceStep) -> Vec<(String, &'static str, String)> {
         let action = &step.action;
         let times =
             |key: &str, factors: &[f64]| scaled(action.get(key).unwrap_or(&json_number(1_000.0)), factors);
@@ -248,7 +248,7 @@ impl<'a> List<'a> {
     }
 
     /// A repair fits only one kind of fault, and only one place.
-    fn is_never_repaired(&self, fault: &Step) -> bool {
+    fn is_never_repaired(&self, fault: &SourceStep) -> bool {
         let mut later = self.source.steps.iter().filter(|step| step.index > fault.index);
         !later.any(|step| matches!(step.name(), "restart" | "resume" | "heal" | "restore_region"))
     }

@@ -10,7 +10,7 @@ use super::metric::{Metric, MetricValue};
 use super::question::{Question, Sample};
 use super::rafts::DISK_IS_NOT_AWAITED;
 use super::repeat::ComparedRun;
-use super::source::Step;
+use super::source::SourceStep;
 use super::words::{count, listed, plural, time};
 
 /// A cluster that is available for less than this percentage does not work.
@@ -214,7 +214,7 @@ fn missing_load(question: &Question<'_>) -> Option<PremiseWarning> {
     let is_about_requests = ["disk.", "asking.", "raft.reads", "raft.max_batch", "raft.window", "clients"]
         .iter()
         .any(|start| question.key.starts_with(start))
-        || question.steps().any(Step::changes_one_disk)
+        || question.steps().any(SourceStep::changes_one_disk)
         || (question.has_faults() && !question.loses_leader());
 
     (is_about_requests && !question.has_load()).then(|| {

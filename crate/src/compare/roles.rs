@@ -9,7 +9,7 @@ use crate::json::Json;
 use crate::raft::{NodeId, NodeSet};
 
 use super::json_path::{items, list_of, renamed, replicas_in, set};
-use super::source::{Source, Step};
+use super::source::{Source, SourceStep};
 
 /// Why a run goes without an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub enum Aspect {
 }
 
 /// What the action changes, and whether it continues an earlier change of that.
-pub fn aspect_of(step: &Step) -> Option<(Aspect, bool)> {
+pub fn aspect_of(step: &SourceStep) -> Option<(Aspect, bool)> {
     Some(match step.name() {
         "crash" | "wipe" | "corrupt" => (Aspect::Process, false),
         "restart" | "rejoin" => (Aspect::Process, true),
@@ -68,7 +68,7 @@ impl Roles {
     }
 
     /// The action for a run that `leader` leads now.
-    pub fn carry_over(&mut self, step: &Step, leader: Option<NodeId>) -> Result<Json, Skipped> {
+    pub fn carry_over(&mut self, step: &SourceStep, leader: Option<NodeId>) -> Result<Json, Skipped> {
         if !step.is_by_role {
             return Ok(step.action.clone());
         }
@@ -99,7 +99,7 @@ impl Roles {
 
     fn targets(
         &mut self,
-        step: &Step,
+        step: &SourceStep,
         named: &[NodeId],
         leader: Option<NodeId>,
     ) -> Result<BTreeMap<NodeId, NodeId>, Skipped> {
@@ -163,7 +163,7 @@ mod tests {
     fn every_host_fault_has_an_aspect() {
         for name in HostFault::names() {
             let action = Json::parse(&format!(r#"{{"do": "{name}"}}"#)).expect("it is JSON");
-            let step = Step {
+            let step = SourceStep {
                 index: 0,
                 at: Micros::ZERO,
                 action,

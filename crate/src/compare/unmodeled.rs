@@ -5,7 +5,7 @@ use super::question::Question;
 use super::real_systems::{
     membership_note, retries_note, stale_reads_note, waiting_clients_note, window_note,
 };
-use super::source::Step;
+use super::source::SourceStep;
 
 /// From this many requests per second, the reader is likely asking about capacity.
 const HIGH_RATE: f64 = 200.0;
@@ -72,7 +72,7 @@ pub fn unmodeled(question: &Question<'_>) -> Vec<&'static str> {
 
     let is_idle = question.key.is_empty() && !question.has_faults();
     let tunes_timers = question.varies_timeout() || question.key == "raft.heartbeat_ms";
-    let has_long_delay = question.has(&["pause"]) || question.steps().any(Step::changes_one_disk);
+    let has_long_delay = question.has(&["pause"]) || question.steps().any(SourceStep::changes_one_disk);
     if (tunes_timers || is_idle) && !has_long_delay {
         missing.push("Rare long delays, such as a stalled disk or process. They cause needless elections in real clusters, above all with short timeouts.");
     }

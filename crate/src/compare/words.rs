@@ -9,7 +9,7 @@ use crate::scenario::settings::{ROWS, WORDS};
 
 use super::json_path::{items, pairs, replica_named, replicas_in, text, texts};
 use super::roles::{Aspect, aspect_of};
-use super::source::Step;
+use super::source::SourceStep;
 use super::variation::shown;
 
 /// "12,000"
@@ -48,13 +48,13 @@ pub fn setting_label(section: &str, key: &str) -> &'static str {
 }
 
 /// A sentence for each step, without its time and its period.
-pub fn describe(steps: &[Step]) -> Vec<String> {
+pub fn describe(steps: &[SourceStep]) -> Vec<String> {
     let mut earlier = BTreeMap::new();
     steps.iter().map(|step| sentence(step, &names_in(step, &mut earlier))).collect()
 }
 
 /// What each replica of an action stands for. `earlier` has the words for those that a repair may refer to.
-fn names_in(step: &Step, earlier: &mut BTreeMap<(Aspect, NodeId), String>) -> BTreeMap<NodeId, String> {
+fn names_in(step: &SourceStep, earlier: &mut BTreeMap<(Aspect, NodeId), String>) -> BTreeMap<NodeId, String> {
     let aspect = aspect_of(step);
     let has_followers = step.is_by_role && !step.has_regions && step.name() != "add";
     let mut names = BTreeMap::new();
@@ -80,7 +80,7 @@ fn names_in(step: &Step, earlier: &mut BTreeMap<(Aspect, NodeId), String>) -> BT
     names
 }
 
-fn sentence(step: &Step, names: &BTreeMap<NodeId, String>) -> String {
+fn sentence(step: &SourceStep, names: &BTreeMap<NodeId, String>) -> String {
     let action = &step.action;
     let name = |word: &str| {
         replica_named(word).and_then(|id| names.get(&id).cloned()).unwrap_or_else(|| word.into())

@@ -8,7 +8,7 @@ use oorandom::Rand32;
 
 use crate::drawing::Puzzle;
 use crate::future::others_are_behind;
-use crate::history::{History, Step};
+use crate::history::{History, HistoryStep};
 use crate::logs::{Log, electable, grants, on_majority, quorum, rank, shared_by_electable};
 use crate::rules::{self, PuzzleReason};
 use crate::votes;
@@ -83,7 +83,14 @@ impl Dice {
     }
 
     /// A term in which each follower gets entries with a chance of `reach` in 4.
-    pub fn step(&mut self, logs: &[Log], term: u8, leader: usize, appends: usize, reach: usize) -> Step {
+    pub fn step(
+        &mut self,
+        logs: &[Log],
+        term: u8,
+        leader: usize,
+        appends: usize,
+        reach: usize,
+    ) -> HistoryStep {
         let length = logs[leader].len() + appends;
         let mut copies = Vec::new();
         for follower in (0..logs.len()).filter(|&replica| replica != leader) {
@@ -91,7 +98,7 @@ impl Dice {
                 copies.push((follower, length.saturating_sub(self.below(3))));
             }
         }
-        Step { term, leader, appends, copies }
+        HistoryStep { term, leader, appends, copies }
     }
 
     /// A history that Raft allows, and its logs, if they have the shape.

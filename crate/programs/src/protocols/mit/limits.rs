@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::profile::Part;
 use super::symptoms::{NO_AGREEMENT, NO_LEADER};
-use Step::{
+use LimitStep::{
     Agree, AgreeAtOnce, AskSize, AtMostCalls, Burst, Connect, Elect, Reorder, SmallerThan, Until, Wait,
 };
 
@@ -28,7 +28,7 @@ pub enum LabLimit {
 
 /// Peers go by their rank. A new leader takes the first rank among those that are connected. Times are in ms.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum LimitStep {
     Elect,
     /// Disconnects the peers of all other ranks.
     Connect(Range<usize>),
@@ -48,7 +48,7 @@ pub enum Step {
     SmallerThan(u64),
 }
 
-impl Step {
+impl LimitStep {
     /// How long a test waits for it at most, in ms.
     pub const fn patience(&self) -> u64 {
         match self {
@@ -73,8 +73,8 @@ pub struct Recipe {
     /// What the tests print.
     pub messages: &'static [&'static str],
     /// A run that fails in these steps measures nothing.
-    pub preparation: &'static [Step],
-    pub judged: &'static [Step],
+    pub preparation: &'static [LimitStep],
+    pub judged: &'static [LimitStep],
 }
 
 /// Leaves the first leader with `$count` entries that conflict with those of the third.

@@ -11,7 +11,7 @@ use crate::schedules::like::Measured;
 use crate::sim::{self, Target};
 
 use super::inspector::{Incarnation, Inspector};
-use super::limits::{LabLimit, Recipe, Step};
+use super::limits::{LabLimit, LimitStep, Recipe};
 use super::network::Wire;
 use super::report::{Report, number_of};
 use super::schedules::command;
@@ -135,7 +135,7 @@ impl Meter {
 
     fn work_on(
         &mut self,
-        step: &Step,
+        step: &LimitStep,
         now: Micros,
         inspector: &Inspector,
         observer: &Observer,
@@ -143,22 +143,22 @@ impl Meter {
     ) -> Progress {
         let leader = self.leader(inspector);
         match (step, leader) {
-            (Step::Elect | Step::Burst(_), None) => return Progress::Waiting,
-            (Step::Elect, Some(leader)) => {
+            (LimitStep::Elect | LimitStep::Burst(_), None) => return Progress::Waiting,
+            (LimitStep::Elect, Some(leader)) => {
                 let rank = self.peers.iter().position(|&id| id == leader).unwrap_or_default();
                 self.peers.swap(self.connected.start, rank);
             }
-            (Step::Connect(ranks), _) => {
+            (LimitStep::Connect(ranks), _) => {
                 self.connected = ranks.clone();
                 let others = self.peers.iter().enumerate().filter(|(rank, _)| !ranks.contains(rank));
                 let isolations = others.map(|(_, &id)| sim::Action::Isolate(id));
                 routed.actions.extend([sim::Action::HealAll].into_iter().chain(isolations).map(Action::from));
             }
-            (&Step::Burst(count), Some(to)) => {
+            (&LimitStep::Burst(count), Some(to)) => {
                 routed.actions.push(Action::Puts { to, key: "x".into(), first: self.commands + 1, count });
                 self.commands += count;
             }
-            (Step::Agree | Step::AgreeAtOnce, _) if !self.has_agreed(observer) => {
+            (LimitStep::Agree | LimitStep::AgreeAtOnce, _) if !self.has_agreed(observer) => {
                 let is_due = self.attempts.is_none_or(|(_, at)| now >= at.after(RETRY_INTERVAL));
                 if let Some(to) = leader.filter(|_| is_due) {
                     self.commands += 1;
@@ -167,26 +167,26 @@ impl Meter {
                 }
                 return Progress::Waiting;
             }
-            (&Step::Wait(ms), _)
+            (&LimitStep::Wait(ms), _)
                 if now.after(POLL_INTERVAL) < self.step_began.after(Micros::from_millis(ms)) =>
             {
                 return Progress::Waiting;
             }
-            (&Step::Until(ms), _) if now.after(POLL_INTERVAL) < Micros::from_millis(ms) => {
+            (&LimitStep::Until(ms), _) if now.after(POLL_INTERVAL) < Micros::from_millis(ms) => {
                 return Progress::Waiting;
             }
-            (Step::Reorder, _) => self.reorders = Some(self.seed),
-            (&Step::AtMostCalls(max), _) => {
+            (LimitStep::Reorder, _) => self.reorders = Some(self.seed),
+            (&LimitStep::AtMostCalls(max), _) => {
                 return self.evidence.of_calls(max).map_or(Progress::Done, Progress::Over);
             }
-            (Step::AskSize, _) if !self.evidence.has_size() => {
+            (LimitStep::AskSize, _) if !self.evidence.has_size() => {
                 let ask = |&id| Notice::new(id, r#"{"wire":"size"}"#.into());
                 routed.notices.extend(
                     self.peers.iter().map(ask).filter(|_| now == self.step_began.after(POLL_INTERVAL)),
                 );
                 return Progress::Waiting;
             }
-            (&Step::SmallerThan(bytes), _) => {
+            (&LimitStep::SmallerThan(bytes), _) => {
                 return self.evidence.of_size(bytes).map_or(Progress::Done, Progress::Over);
             }
             _ => {}

@@ -56,7 +56,7 @@ pub(super) struct Local {
 }
 
 /// What an input does to a replica.
-pub(super) struct Step {
+pub(super) struct ModelStep {
     pub input: Input,
     pub before: u32,
     pub after: u32,
@@ -87,7 +87,7 @@ pub(super) struct Model {
     pub inboxes: Numbered<Rc<[u32]>, Rc<[u32]>>,
     pub locals: Numbered<(u32, u32), Local>,
     pub histories: Numbered<Rc<History>, Rc<History>>,
-    pub steps: Numbered<(u32, Input), Step>,
+    pub steps: Numbered<(u32, Input), ModelStep>,
     /// The deliveries and timeouts of all locals. They are possible whatever the history.
     edges: Vec<Edge>,
     /// The other inputs, by local.
@@ -237,7 +237,7 @@ impl Model {
     fn edge(&mut self, local: u32, input: Input) -> Option<Edge> {
         let Local { replica, inbox, .. } = self.locals[local];
         let number = self.step(replica, input);
-        let Step { after, ref sent, ref report, .. } = self.steps[number];
+        let ModelStep { after, ref sent, ref report, .. } = self.steps[number];
         if self.reductions.idle_steps && after == replica && sent.is_empty() && report.broken.is_empty() {
             return None;
         }
@@ -260,7 +260,7 @@ impl Model {
         let sent =
             sent.into_iter().map(|(to, message)| self.envelope(replica.node.id(), to, message)).collect();
         let is_history = History::notices(input, &report);
-        self.steps.number((before, input), || Step { input, before, after, sent, report, is_history })
+        self.steps.number((before, input), || ModelStep { input, before, after, sent, report, is_history })
     }
 
     #[inline]

@@ -12,7 +12,7 @@ use crate::scenario::{
 };
 use crate::sim::{Body, ClientId, Reply, Run};
 
-use super::model::{Model, Step};
+use super::model::{Model, ModelStep};
 use super::replica::Input;
 use super::words;
 
@@ -33,7 +33,7 @@ pub(super) struct Written {
 }
 
 pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
-    let steps: Vec<&Step> = steps.iter().map(|&number| &model.steps[number]).collect();
+    let steps: Vec<&ModelStep> = steps.iter().map(|&number| &model.steps[number]).collect();
     let times = times(&steps);
     let mut scenario = Scenario {
         replicas: model.bounds.replicas,
@@ -101,14 +101,15 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
             }
         }
     }
-    let caption = |(step, &at): (&&Step, _)| Caption { cue: Cue::At(at), text: words::sentence(model, step) };
+    let caption =
+        |(step, &at): (&&ModelStep, _)| Caption { cue: Cue::At(at), text: words::sentence(model, step) };
     scenario.captions = steps.iter().zip(&times).map(caption).take(MAX_CAPTIONS).collect();
     Written { scenario, times, checker: run.watcher }
 }
 
-fn times(steps: &[&Step]) -> Vec<Micros> {
+fn times(steps: &[&ModelStep]) -> Vec<Micros> {
     let mut now = Micros::ZERO;
-    let next = |step: &&Step| {
+    let next = |step: &&ModelStep| {
         let is_request = matches!(step.input, Input::Put | Input::Get(_));
         now = now.after(LATENCY).after(if is_request { PAUSE } else { Micros::ZERO });
         now
@@ -117,7 +118,7 @@ fn times(steps: &[&Step]) -> Vec<Micros> {
 }
 
 /// For each step and each message that it sends: when the message arrives. It may do so never, or several times.
-fn arrivals(steps: &[&Step], times: &[Micros]) -> Vec<Vec<Vec<Micros>>> {
+fn arrivals(steps: &[&ModelStep], times: &[Micros]) -> Vec<Vec<Vec<Micros>>> {
     let mut arrivals: Vec<_> = steps.iter().map(|step| vec![Vec::new(); step.sent.len()]).collect();
     for (nth, step) in steps.iter().enumerate() {
         let Input::Deliver(envelope) = step.input else { continue };

@@ -4,7 +4,7 @@ use crate::raft::{Appended, Message, Rule};
 use crate::words::list;
 
 use super::bounds::Bounds;
-use super::model::{Model, Step};
+use super::model::{Model, ModelStep};
 use super::replica::Input;
 
 /// "1 put", "2,048 states".
@@ -82,7 +82,7 @@ fn entries(unchanged: usize, last: usize) -> String {
 }
 
 /// What happens to the replica in a step, and what it does.
-pub(super) fn sentence(model: &Model, step: &Step) -> String {
+pub(super) fn sentence(model: &Model, step: &ModelStep) -> String {
     let me = model.replicas[step.before].node.id();
     let cause = match step.input {
         Input::Crash => return format!("{me} crashes, and restarts with its term, vote and log."),
@@ -119,7 +119,7 @@ fn message(message: &Message) -> String {
     format!("{what}, sent in term {}", message.term())
 }
 
-fn effects(model: &Model, step: &Step) -> Vec<String> {
+fn effects(model: &Model, step: &ModelStep) -> Vec<String> {
     let (before, after, report) = (&model.replicas[step.before], &model.replicas[step.after], &step.report);
     let mut effects = Vec::new();
     let mut note = |happens: bool, text: String| effects.extend(happens.then_some(text));

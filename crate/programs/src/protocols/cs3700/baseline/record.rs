@@ -9,7 +9,7 @@ use crate::protocols::cs3700::reader::update_items;
 use crate::raft::NodeId;
 use crate::run::adapter::Stepped;
 
-pub struct Step {
+pub struct BaselineStep {
     replica: NodeId,
     pub received: Option<Rc<Message>>,
     pub sent: Vec<Rc<Message>>,
@@ -19,7 +19,7 @@ type Changes = Vec<(usize, VariableChange)>;
 
 #[derive(Default)]
 pub struct Record {
-    pub steps: Vec<Step>,
+    pub steps: Vec<BaselineStep>,
     changes: BTreeMap<String, BTreeMap<NodeId, Changes>>,
     /// The first step that each crashed replica has missed.
     crashes: BTreeMap<NodeId, usize>,
@@ -37,7 +37,11 @@ impl Record {
             of_variable.entry(replica).or_default().push((self.steps.len(), change.clone()));
         }
         if step.received.is_some() || !step.sent.is_empty() || reports().next().is_some() {
-            self.steps.push(Step { replica, received: step.received.cloned(), sent: step.sent.to_vec() });
+            self.steps.push(BaselineStep {
+                replica,
+                received: step.received.cloned(),
+                sent: step.sent.to_vec(),
+            });
         }
     }
 
@@ -60,7 +64,7 @@ impl Record {
         &self,
         replica: NodeId,
         from: usize,
-        fit: impl Fn(&Step) -> bool,
+        fit: impl Fn(&BaselineStep) -> bool,
     ) -> impl Iterator<Item = usize> {
         (from..self.steps.len())
             .filter(move |&nth| self.steps[nth].replica == replica && fit(&self.steps[nth]))

@@ -3,7 +3,7 @@
 use crate::engine::rpc::RpcKind;
 use crate::observe::naming::letters;
 
-use super::record::Step;
+use super::record::BaselineStep;
 use super::{Finder, mostly};
 
 /// Parts of its name, the most telling first.
@@ -14,7 +14,7 @@ impl Finder<'_> {
     /// A follower changes this variable whenever an AppendEntries arrives.
     pub(super) fn timer(&self) -> Option<String> {
         let record = self.record;
-        let hears_leader = |step: &Step| {
+        let hears_leader = |step: &BaselineStep| {
             step.received.as_ref().is_some_and(|message| message.rpc.is_request(RpcKind::AppendEntries))
         };
         let steps_of = |id| record.steps_of(id, 0, hears_leader).map(move |step| (id, step));

@@ -4,7 +4,7 @@ use crate::raft::{Micros, NodeId};
 use crate::scenario::{Action, Link};
 use crate::sim::cluster::Cluster;
 
-use super::plan::{Repair, Step};
+use super::plan::{FaultStep, Repair};
 
 impl Cluster {
     /// Cancels the planned repairs that would undo an action.
@@ -57,7 +57,7 @@ impl Cluster {
 
         self.injector.cancel_repair(|planned| *planned == repair);
         if lasts.is_some() {
-            self.injector.add(end, Step::Repair(repair));
+            self.injector.add(end, FaultStep::Repair(repair));
         }
         self.refresh_injector_deadline();
     }

@@ -38,11 +38,11 @@ pub struct RunningFault {
 pub(super) struct Planned {
     pub at: Micros,
     pub fault: Option<RunningFault>,
-    pub step: Step,
+    pub step: FaultStep,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Step {
+pub(super) enum FaultStep {
     Hit(RoleFault),
     /// Cuts the link, whose ends may not be chosen yet.
     Flap(Flap, Option<Link>),
@@ -84,7 +84,7 @@ impl Injector {
         self.plan.first().map_or(Micros::NEVER, |planned| planned.at)
     }
 
-    pub(super) fn add(&mut self, at: Micros, step: Step) {
+    pub(super) fn add(&mut self, at: Micros, step: FaultStep) {
         let position = self.plan.partition_point(|planned| planned.at <= at);
         self.plan.insert(position, Planned { at, fault: self.current.clone(), step });
     }
@@ -117,7 +117,7 @@ impl Injector {
     /// Makes sure that no planned repair heals these links.
     pub(super) fn keep_cut(&mut self, links: &[Link]) {
         for planned in &mut self.plan {
-            if let Step::Repair(Repair::Heal(healed)) = &mut planned.step {
+            if let FaultStep::Repair(Repair::Heal(healed)) = &mut planned.step {
                 healed.retain(|link| !links.contains(link));
             }
         }
@@ -126,6 +126,6 @@ impl Injector {
 
 impl Planned {
     pub const fn repair(&self) -> Option<&Repair> {
-        if let Step::Repair(repair) = &self.step { Some(repair) } else { None }
+        if let FaultStep::Repair(repair) = &self.step { Some(repair) } else { None }
     }
 }

@@ -5,7 +5,7 @@ use crate::scenario::{FaultKind, FaultTarget, HostFault, Link, SettingsChange};
 use crate::sim::cluster::Cluster;
 use crate::sim::replica::Replica;
 
-use super::plan::{Repair, Step};
+use super::plan::{FaultStep, Repair};
 
 impl Cluster {
     /// Injects a fault. Without `lasts`, it is never repaired.
@@ -87,7 +87,7 @@ impl Cluster {
 
     fn plan_repair(&mut self, after: Option<Micros>, repair: Repair) {
         if let Some(after) = after {
-            self.plan_step(after, Step::Repair(repair));
+            self.plan_step(after, FaultStep::Repair(repair));
         }
     }
 

@@ -9,7 +9,7 @@ use crate::scenario::{
 use crate::sim::cluster::Cluster;
 use crate::sim::replica::Replica;
 
-use super::plan::{Planned, Repair, RunningFault, Step};
+use super::plan::{FaultStep, Planned, Repair, RunningFault};
 
 #[doc(hidden)]
 impl Cluster {
@@ -44,11 +44,11 @@ impl Cluster {
 
     pub(in crate::sim) fn start_role_fault(&mut self, action: &Rc<ClusterAction>, fault: RoleFault) {
         let delay = fault.within.map(|within| self.injector.draw(within));
-        self.start(action, delay, Step::Hit(fault));
+        self.start(action, delay, FaultStep::Hit(fault));
     }
 
     pub(in crate::sim) fn start_flap(&mut self, action: &Rc<ClusterAction>, flap: Flap) {
-        self.start(action, None, Step::Flap(flap, None));
+        self.start(action, None, FaultStep::Flap(flap, None));
     }
 
     pub(in crate::sim) fn start_rolling_restart(
@@ -56,16 +56,16 @@ impl Cluster {
         action: &Rc<ClusterAction>,
         restart: RollingRestart,
     ) {
-        self.start(action, None, Step::NextTurn(restart, NodeSet::default()));
+        self.start(action, None, FaultStep::NextTurn(restart, NodeSet::default()));
     }
 
     pub(in crate::sim) fn start_random_faults(&mut self, action: &Rc<ClusterAction>, faults: RandomFaults) {
         let delay = self.draw_with_mean(faults.every);
-        self.start(action, Some(delay), Step::Random(faults));
+        self.start(action, Some(delay), FaultStep::Random(faults));
     }
 
     /// Takes a new fault's first step, now or after a delay.
-    fn start(&mut self, action: &Rc<ClusterAction>, delay: Option<Micros>, first: Step) {
+    fn start(&mut self, action: &Rc<ClusterAction>, delay: Option<Micros>, first: FaultStep) {
         self.injector.have_hit.push(false);
         self.injector.current = Some(RunningFault { id: self.faults_started(), action: Rc::clone(action) });
 
@@ -91,23 +91,23 @@ impl Cluster {
     pub(in crate::sim) fn crash_each(&mut self, replicas: NodeSet) {
         for id in replicas.iter() {
             self.injector.cancel_repair(|repair| *repair == Repair::Restart(id));
-            self.plan_step(Micros::ZERO, Step::Crash(id));
+            self.plan_step(Micros::ZERO, FaultStep::Crash(id));
         }
     }
 
     pub(in crate::sim) fn restart_each(&mut self, replicas: NodeSet) {
         for id in replicas.iter() {
-            self.plan_step(Micros::ZERO, Step::Repair(Repair::Restart(id)));
+            self.plan_step(Micros::ZERO, FaultStep::Repair(Repair::Restart(id)));
         }
     }
 
     #[inline(never)]
     pub(in crate::sim) fn plan_first_leader(&mut self, site: &Site) {
-        self.plan_step(Micros::ZERO, Step::MoveLeader(site.clone()));
+        self.plan_step(Micros::ZERO, FaultStep::MoveLeader(site.clone()));
         self.refresh_injector_deadline();
     }
 
-    pub(super) fn plan_step(&mut self, after: Micros, step: Step) {
+    pub(super) fn plan_step(&mut self, after: Micros, step: FaultStep) {
         self.injector.add(self.now.after(after), step);
     }
 
@@ -125,21 +125,21 @@ impl Cluster {
         self.refresh_injector_deadline();
     }
 
-    fn take_step(&mut self, step: Step) {
+    fn take_step(&mut self, step: FaultStep) {
         match step {
-            Step::Hit(fault) => {
+            FaultStep::Hit(fault) => {
                 self.inject(fault.kind, fault.target, fault.lasts);
                 if let Some(every) = fault.every {
                     self.plan_step(every, step);
                 }
             }
-            Step::Flap(flap, link) => self.flap(flap, link),
-            Step::NextTurn(restart, done) => self.next_turn(restart, done),
-            Step::StopAfterTransfer(restart, done, id) => self.stop_in_turn(restart, done, id),
-            Step::Random(faults) => self.inject_at_random(faults),
-            Step::Crash(id) => self.with_replica(id, Replica::crash),
-            Step::MoveLeader(site) => self.move_leader(&site),
-            Step::Repair(repair) => self.repair(repair),
+            FaultStep::Flap(flap, link) => self.flap(flap, link),
+            FaultStep::NextTurn(restart, done) => self.next_turn(restart, done),
+            FaultStep::StopAfterTransfer(restart, done, id) => self.stop_in_turn(restart, done, id),
+            FaultStep::Random(faults) => self.inject_at_random(faults),
+            FaultStep::Crash(id) => self.with_replica(id, Replica::crash),
+            FaultStep::MoveLeader(site) => self.move_leader(&site),
+            FaultStep::Repair(repair) => self.repair(repair),
         }
     }
 
@@ -149,7 +149,7 @@ impl Cluster {
             self.cut_for(one, NodeSet::only(other), Some(flap.down));
         }
 
-        self.plan_step(flap.down.after(flap.up), Step::Flap(flap, link));
+        self.plan_step(flap.down.after(flap.up), FaultStep::Flap(flap, link));
     }
 
     fn next_turn(&mut self, restart: RollingRestart, done: NodeSet) {
@@ -158,7 +158,7 @@ impl Cluster {
             if restart.repeat {
                 // If all replicas are down, time must pass before the next try.
                 let wait = if done.is_empty() { restart.up } else { Micros::ZERO };
-                self.plan_step(wait, Step::NextTurn(restart, NodeSet::default()));
+                self.plan_step(wait, FaultStep::NextTurn(restart, NodeSet::default()));
             }
             return;
         };
@@ -173,7 +173,7 @@ impl Cluster {
 
                 // After an election timeout, the transfer has either succeeded or been given up.
                 let (_, timeout) = self.election_timeout_of(id, self.now);
-                self.plan_step(timeout, Step::StopAfterTransfer(restart, done, id));
+                self.plan_step(timeout, FaultStep::StopAfterTransfer(restart, done, id));
             }
             _ => self.stop_in_turn(restart, done, id),
         }
@@ -184,7 +184,10 @@ impl Cluster {
             self.crash_for(id, Some(restart.down));
         }
 
-        self.plan_step(restart.down.after(restart.up), Step::NextTurn(restart, done.with(NodeSet::only(id))));
+        self.plan_step(
+            restart.down.after(restart.up),
+            FaultStep::NextTurn(restart, done.with(NodeSet::only(id))),
+        );
     }
 
     fn inject_at_random(&mut self, faults: RandomFaults) {
@@ -200,7 +203,7 @@ impl Cluster {
         }
 
         let wait = self.draw_with_mean(faults.every);
-        self.plan_step(wait, Step::Random(faults));
+        self.plan_step(wait, FaultStep::Random(faults));
     }
 
     fn draw_with_mean(&mut self, mean: Micros) -> Micros {
