@@ -43,7 +43,7 @@ fn save_example(step: Step, start: Start<'_>, file: &str) {
 }
 
 pub(crate) fn try_step(step: Step, start: Start<'_>, file: &str) -> Result<(), String> {
-    let search::Outcome { verdict, unrepeated, other_panic } = search::run(step, Sample::WHOLE, start);
+    let search::SearchOutcome { verdict, unrepeated, other_panic } = search::run(step, Sample::WHOLE, start);
     let mut warning = unrepeated.as_ref().map_or_default(report::of_unrepeated);
     warning += match other_panic {
         Some(OtherPanic::Later) => {

@@ -11,7 +11,7 @@ pub const EMPTY: u8 = 0;
 
 /// The result of one search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum SolverOutcome {
     Found,
     Impossible,
     GaveUp,
@@ -323,21 +323,21 @@ impl Formula {
     }
 
     /// Searches for a history in which all of `assumed` is true.
-    pub fn solve(&mut self, assumed: &[Lit]) -> Outcome {
+    pub fn solve(&mut self, assumed: &[Lit]) -> SolverOutcome {
         self.solve_without_election(None, assumed)
     }
 
     /// Like `solve`, but the leader of the term `exempt` needs no votes.
-    pub fn solve_without_election(&mut self, exempt: Option<u8>, assumed: &[Lit]) -> Outcome {
+    pub fn solve_without_election(&mut self, exempt: Option<u8>, assumed: &[Lit]) -> SolverOutcome {
         let terms = self.terms.iter().filter(|term| Some(term.number) != exempt);
         let all: Vec<Lit> = terms.map(|term| term.fair).chain(assumed.iter().copied()).collect();
         let result = self.solver.solve_limited(&all);
         if result == lbool::TRUE {
-            Outcome::Found
+            SolverOutcome::Found
         } else if result == lbool::FALSE {
-            Outcome::Impossible
+            SolverOutcome::Impossible
         } else {
-            Outcome::GaveUp
+            SolverOutcome::GaveUp
         }
     }
 

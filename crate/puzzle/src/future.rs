@@ -9,7 +9,7 @@
 use batsat::Lit;
 
 use super::drawing::Puzzle;
-use super::formula::{Bounds, Formula, Outcome};
+use super::formula::{Bounds, Formula, SolverOutcome};
 use super::history::{History, HistoryStep};
 use super::logs::{Log, electable, rank, shared_by_electable};
 use super::past;
@@ -83,7 +83,7 @@ impl Futures {
     }
 
     /// Searches for a future whose last leader lacks the entry.
-    pub fn lose(&mut self, prefix: &[u8]) -> Outcome {
+    pub fn lose(&mut self, prefix: &[u8]) -> SolverOutcome {
         let lacks = !self.formula.leader_has(self.last_term, prefix);
         self.formula.solve(&[&self.assumed[..], &[lacks]].concat())
     }
@@ -98,7 +98,7 @@ impl Futures {
         let mut steps = self.formula.steps();
         while let Some(first) = steps.iter().find(|step| step.term > self.drawn_at) {
             self.assumed.push(!self.formula.active(first.term));
-            if self.lose(prefix) != Outcome::Found {
+            if self.lose(prefix) != SolverOutcome::Found {
                 break;
             }
             steps = self.formula.steps();
@@ -109,19 +109,24 @@ impl Futures {
 
 /// A history that passes through the puzzle's logs and ends with the entry gone from every log. `known` is a history
 /// that ends in the puzzle's logs.
-pub fn losing(puzzle: &Puzzle, known: History, prefix: &[u8], conflicts: u64) -> Result<History, Outcome> {
-    let logs = known.drawn_logs(puzzle).ok_or(Outcome::GaveUp)?;
+pub fn losing(
+    puzzle: &Puzzle,
+    known: History,
+    prefix: &[u8],
+    conflicts: u64,
+) -> Result<History, SolverOutcome> {
+    let logs = known.drawn_logs(puzzle).ok_or(SolverOutcome::GaveUp)?;
     let mut history = known;
     if let Some(leader) = electable(&logs).into_iter().find(|&winner| !logs[winner].starts_with(prefix)) {
         let term = history.past.last().map_or(0, |step| step.term) + 1;
         history.future.push(HistoryStep { term, leader, appends: 0, copies: Vec::new() });
     } else if puzzle.all_logs().is_some() && is_proved_safe(&logs, prefix) {
-        return Err(Outcome::Impossible);
+        return Err(SolverOutcome::Impossible);
     } else {
         let search = |depth| {
             let mut futures = Futures::new(puzzle, depth, conflicts);
             match futures.lose(prefix) {
-                Outcome::Found => Ok(futures),
+                SolverOutcome::Found => Ok(futures),
                 other => Err(other),
             }
         };

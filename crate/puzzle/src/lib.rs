@@ -49,7 +49,7 @@ pub use play::{PuzzleGame, PuzzleMove, play};
 pub use run::PuzzleRun;
 pub use text::{read, read_with_notes, write};
 
-use formula::Outcome;
+use formula::SolverOutcome;
 use occurrence::PuzzleOccurrence;
 use safety::PuzzleSafety;
 use votes::PuzzleCandidate;
@@ -134,7 +134,7 @@ pub fn overwrite(puzzle: &Puzzle, replica: usize, index: usize) -> Result<Puzzle
     let history = history.ok_or_else(|| refusal("no run is known that ends in these logs"))?;
     let history =
         future::losing(puzzle, history, prefix, past::CONFLICTS).map_err(|outcome| match outcome {
-            Outcome::Impossible => refusal("this entry is safe, so no run overwrites it"),
+            SolverOutcome::Impossible => refusal("this entry is safe, so no run overwrites it"),
             _ => refusal("the search gave up before it found a run that overwrites this entry"),
         })?;
     let ending = format!("Entry {index} of term {} is now gone from every log.", prefix[index - 1]);

@@ -3,7 +3,7 @@
 use batsat::Lit;
 
 use super::drawing::Puzzle;
-use super::formula::{Bounds, EMPTY, Formula, Outcome};
+use super::formula::{Bounds, EMPTY, Formula, SolverOutcome};
 use super::history::History;
 
 /// The work after which a search gives up.
@@ -75,15 +75,15 @@ pub fn search(puzzle: &Puzzle, conflicts: u64) -> Past {
     let is_drawn = |slot, term| puzzle.has_entry(slot + 1, term);
     let mut narrow = Formula::from_empty(puzzle, Bounds { conflicts: conflicts / 4, ..bounds }, is_drawn);
     let drawn = facts(&mut narrow, puzzle, bounds.last_term);
-    if narrow.solve(&literals(&drawn)) == Outcome::Found {
+    if narrow.solve(&literals(&drawn)) == SolverOutcome::Found {
         return Past::Found(with_few_terms(&mut narrow, puzzle, &drawn, bounds));
     }
     let mut wide = Formula::from_empty(puzzle, bounds, |_, _| true);
     let drawn = facts(&mut wide, puzzle, bounds.last_term);
     match wide.solve(&literals(&drawn)) {
-        Outcome::Found => Past::Found(with_few_terms(&mut wide, puzzle, &drawn, bounds)),
-        Outcome::Impossible => Past::Impossible(conflict(&mut wide, puzzle, &drawn)),
-        Outcome::GaveUp => Past::GaveUp,
+        SolverOutcome::Found => Past::Found(with_few_terms(&mut wide, puzzle, &drawn, bounds)),
+        SolverOutcome::Impossible => Past::Impossible(conflict(&mut wide, puzzle, &drawn)),
+        SolverOutcome::GaveUp => Past::GaveUp,
     }
 }
 
@@ -96,7 +96,7 @@ fn with_few_terms(formula: &mut Formula, puzzle: &Puzzle, facts: &[Fact], bounds
     {
         assumed.push(!formula.active(term));
         if past.iter().any(|step| step.term == term) {
-            if formula.solve(&assumed) == Outcome::Found {
+            if formula.solve(&assumed) == SolverOutcome::Found {
                 past = formula.steps();
             } else {
                 assumed.pop();
@@ -113,15 +113,15 @@ fn conflict(formula: &mut Formula, puzzle: &Puzzle, facts: &[Fact]) -> Conflict 
     let all = literals(facts);
     let mut latest_first = puzzle.terms().into_iter().rev();
     let election =
-        latest_first.find(|&term| formula.solve_without_election(Some(term), &all) == Outcome::Found);
+        latest_first.find(|&term| formula.solve_without_election(Some(term), &all) == SolverOutcome::Found);
 
     let mut needed = Vec::new();
     let mut is_minimal = true;
     while let Some(fact) = untried.pop() {
         match formula.solve(&[literals(&needed), literals(&untried)].concat()) {
-            Outcome::Impossible => untried.retain(|other| formula.was_needed(other.literal)),
-            Outcome::Found => needed.push(fact),
-            Outcome::GaveUp => {
+            SolverOutcome::Impossible => untried.retain(|other| formula.was_needed(other.literal)),
+            SolverOutcome::Found => needed.push(fact),
+            SolverOutcome::GaveUp => {
                 needed.push(fact);
                 is_minimal = false;
             }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::drawing::{Puzzle, PuzzleMark, PuzzleNote};
-use super::formula::Outcome;
+use super::formula::SolverOutcome;
 use super::future::{self, Depth, Futures};
 use super::history::History;
 use super::logs::{on_majority, shared, shared_by_electable};
@@ -39,16 +39,16 @@ pub fn decide(puzzle: &Puzzle, history: Option<&History>, conflicts: u64) -> Opt
         while !is_proved(&safe) {
             let futures = futures.get_or_insert_with(|| Futures::new(puzzle, depth, conflicts));
             match futures.lose(&safe) {
-                Outcome::Found => {
+                SolverOutcome::Found => {
                     while !safe.is_empty() && futures.also_loses(&safe) {
                         safe.pop();
                     }
                 }
-                Outcome::GaveUp if depth == Depth::Full => {
+                SolverOutcome::GaveUp if depth == Depth::Full => {
                     complete = false;
                     safe.pop();
                 }
-                Outcome::Impossible | Outcome::GaveUp => break,
+                SolverOutcome::Impossible | SolverOutcome::GaveUp => break,
             }
         }
     }

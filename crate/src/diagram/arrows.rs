@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use playground_sim::chunks::Chunks;
 
 use crate::raft::Micros;
-use crate::sim::{Address, Envelope, Kind, MessageId, Outcome};
+use crate::sim::{Address, Envelope, Kind, MessageId, MessageOutcome};
 
 /// One message, from where it was sent to where it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Arrow {
     /// The kind of message.
     pub kind: Kind,
     /// How it ended; `None` while it is in flight.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<MessageOutcome>,
 }
 
 impl Arrow {
@@ -65,7 +65,7 @@ impl Arrow {
     /// Whether it ended on its way.
     #[must_use]
     pub fn is_lost(&self) -> bool {
-        self.outcome.is_some_and(|outcome| outcome != Outcome::Delivered)
+        self.outcome.is_some_and(|outcome| outcome != MessageOutcome::Delivered)
     }
 }
 
@@ -105,7 +105,7 @@ impl Arrows {
     }
 
     /// A message ends on its way. Returns it if it was in flight.
-    pub(super) fn end(&mut self, id: MessageId, at: Micros, how: Outcome) -> Option<Arrow> {
+    pub(super) fn end(&mut self, id: MessageId, at: Micros, how: MessageOutcome) -> Option<Arrow> {
         let arrow = Arrow { ends: at, outcome: Some(how), ..self.take(id, Some(at))? };
         self.store_ended(arrow);
         Some(arrow)
@@ -119,7 +119,7 @@ impl Arrows {
                 break;
             }
             let arrow = entry.remove();
-            self.store_ended(Arrow { ends: due, outcome: Some(Outcome::Delivered), ..arrow });
+            self.store_ended(Arrow { ends: due, outcome: Some(MessageOutcome::Delivered), ..arrow });
         }
     }
 

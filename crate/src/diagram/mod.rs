@@ -18,7 +18,7 @@ pub use spans::{Band, Span, State};
 pub use waits::Wait;
 
 use crate::raft::Micros;
-use crate::sim::{Address, Cluster, Handled, Outcome, Record, RecordKind, Watcher};
+use crate::sim::{Address, Cluster, Handled, MessageOutcome, Record, RecordKind, Watcher};
 
 use arrows::Arrows;
 use density::Density;
@@ -138,7 +138,7 @@ impl Diagram {
         }
     }
 
-    fn ended(&mut self, record: &Record, how: Outcome) {
+    fn ended(&mut self, record: &Record, how: MessageOutcome) {
         let Some(id) = record.message else { return };
         if let Some(arrow) = self.arrows.end(id, record.at, how) {
             self.density.lost(self.row(arrow.to), record.at);

@@ -5,7 +5,7 @@
 
 use core::arch::wasm32::memory_size;
 
-use crate::sim::{Cluster, Ended, Envelope, MessageId, Outcome, Slot, Transport};
+use crate::sim::{Cluster, Ended, Envelope, MessageId, MessageOutcome, Slot, Transport};
 
 use super::packed::{self, header};
 use super::room::Room;
@@ -78,7 +78,7 @@ impl Handover {
     /// driver has to read the header.
     #[inline]
     pub fn ahead(&mut self, slot: Slot, ended: Option<Box<Ended>>) -> f64 {
-        let how = ended.as_ref().map_or(Outcome::Delivered, |ended| ended.how);
+        let how = ended.as_ref().map_or(MessageOutcome::Delivered, |ended| ended.how);
         self.header[header::OUTCOME] = f64::from(how as u8);
         if let Some(ended) = ended {
             self.write_flight(slot, &ended.envelope);

@@ -6,7 +6,7 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::check::linearizability::{self, Call, Case, Findings, Lack, Outcome, Point};
+use crate::check::linearizability::{self, Call, Case, Findings, Lack, OperationOutcome, Point};
 use crate::json::BadInput;
 use crate::kv::Text;
 
@@ -116,7 +116,7 @@ impl HistoryOperation {
             Call::CompareAndSet { expected, value } => (Some(value.to_string()), Some(optional(expected))),
         };
         let result = match (&operation.call, &operation.outcome) {
-            (Call::Get, Outcome::Ok(result)) => Some(optional(result)),
+            (Call::Get, OperationOutcome::Ok(result)) => Some(optional(result)),
             _ => None,
         };
         Self {

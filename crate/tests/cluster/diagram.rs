@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use raft_playground::raft::{Micros, Node, NodeId, Role};
 use raft_playground::sim::{
-    Address, Cluster, MessageId, Outcome, Record, RecordKind, Replica, Run, Scenario, Watcher,
+    Address, Cluster, MessageId, MessageOutcome, Record, RecordKind, Replica, Run, Scenario, Watcher,
 };
 
 use raft_playground::diagram::{Arrow, Diagram, LOST, SHADES, Span, State, Wanted, Window};
@@ -21,7 +21,7 @@ const FAULTS: &str = include_str!("../../tests/scenarios/faults.json");
 struct Seen {
     from: Address,
     sent: Micros,
-    end: Option<(Micros, Outcome)>,
+    end: Option<(Micros, MessageOutcome)>,
 }
 
 /// The diagram of a run, and an independent record of each message.
@@ -45,7 +45,7 @@ impl Watcher for Beside {
                 _ => None,
             });
             let seen = self.messages.get_mut(id).expect("it was sent");
-            seen.end = Some((now, recorded.unwrap_or(Outcome::Delivered)));
+            seen.end = Some((now, recorded.unwrap_or(MessageOutcome::Delivered)));
         }
         self.in_flight = in_flight;
         for (_, envelope) in cluster.transport().fresh() {
@@ -133,7 +133,7 @@ proptest! {
         let run = run(FAULTS, seed);
         let end = run.cluster().now().0;
         let messages = &run.watcher.messages;
-        let lost = |seen: &&Seen| seen.end.is_some_and(|(_, how)| how != Outcome::Delivered);
+        let lost = |seen: &&Seen| seen.end.is_some_and(|(_, how)| how != MessageOutcome::Delivered);
         let all = (messages.len(), messages.values().filter(lost).count());
         prop_assert_eq!(sums(&window(&run, 0, end, 0, parts)), all);
 
@@ -191,7 +191,7 @@ fn spans_too_short_to_see_are_merged() {
 fn a_message_that_is_lost_ends_where_it_died_before_it_would_have_arrived() {
     let run = run(BY_HAND, 1);
     let shown = window(&run, 0, run.cluster().now().0, usize::MAX, 100).arrows;
-    let lost: Vec<_> = shown.iter().filter(|arrow| arrow.outcome == Some(Outcome::Lost)).collect();
+    let lost: Vec<_> = shown.iter().filter(|arrow| arrow.outcome == Some(MessageOutcome::Lost)).collect();
     assert!(lost.len() > 20);
     assert!(lost.iter().all(|arrow| arrow.ends > arrow.sent && arrow.ends < arrow.arrives));
 }

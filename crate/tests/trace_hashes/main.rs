@@ -14,7 +14,7 @@ use std::fs;
 use raft_playground::json::Json;
 use raft_playground::raft::{Event, Micros};
 use raft_playground::scenario::HostFault;
-use raft_playground::sim::{Cluster, Handled, Outcome, Record, RecordKind, Run, Scenario, Watcher};
+use raft_playground::sim::{Cluster, Handled, MessageOutcome, Record, RecordKind, Run, Scenario, Watcher};
 
 const FOLDERS: [&str; 6] = [
     "scenarios",
@@ -100,7 +100,8 @@ fn the_recorded_runs_cover_every_action_on_a_message() {
             assert!(found, "no message of {name} is {wanted:?}");
         }
         assert!(recorder.has(|kind| matches!(kind, RecordKind::MessageGone)), "no message of {name} is gone");
-        let dropped = |kind: &RecordKind| matches!(kind, RecordKind::Ended { how: Outcome::Dropped, .. });
+        let dropped =
+            |kind: &RecordKind| matches!(kind, RecordKind::Ended { how: MessageOutcome::Dropped, .. });
         assert!(recorder.has(dropped), "no message of {name} is dropped");
     }
 }

@@ -10,7 +10,7 @@ use super::model::moves::WhatIfGame;
 use super::model::state::{Cluster, LONGEST_LOG};
 use super::replay::words::thousands;
 use super::replay::{WhatIfRun, replay};
-use super::search::recovery::{Outcome, outcome};
+use super::search::recovery::{RecoveryOutcome, outcome};
 use super::search::until_stuck::until_stuck;
 use super::waits::{self, WhatIfWait};
 
@@ -41,17 +41,17 @@ pub fn check_stall(game: &WhatIfGame) -> Result<WhatIfStallCheck, BadInput> {
     }
 
     let moves = match outcome(&position, &rules) {
-        Outcome::Recovered(time) => {
+        RecoveryOutcome::Recovered(time) => {
             let when = if time == 0 { "at once".into() } else { format!("within {} ms", thousands(time)) };
             return no_stall(&format!(
                 "Not stuck. On a perfect network, every running replica applies a new command {when}."
             ));
         }
-        Outcome::LostData => {
+        RecoveryOutcome::LostData => {
             return no_stall("Not stuck, but from here even a perfect network can lose data.");
         }
-        Outcome::ReachedLimit | Outcome::NeedsLongerLog => None,
-        Outcome::Stuck => until_stuck(&rules, game.replicas, &game.moves),
+        RecoveryOutcome::ReachedLimit | RecoveryOutcome::NeedsLongerLog => None,
+        RecoveryOutcome::Stuck => until_stuck(&rules, game.replicas, &game.moves),
     };
     let Some(moves) = moves else {
         return no_stall(&format!(

@@ -1,7 +1,7 @@
 //! Generates histories in which all clients use one key. The answers come from a sequential store.
 
 use oorandom::Rand64;
-use raft_playground::check::linearizability::{Call, History, Operation, Outcome};
+use raft_playground::check::linearizability::{Call, History, Operation, OperationOutcome};
 use raft_playground::kv::Text;
 use raft_playground::raft::Micros;
 
@@ -19,9 +19,9 @@ pub fn history(count: usize, clients: usize, spoilt: bool) -> History {
     let mut store = Store::default();
     let mut operations: Vec<Operation> = drafts.iter().map(|draft| store.serve(draft, &mut random)).collect();
     if spoilt {
-        let is_get = |operation: &Operation| matches!(operation.outcome, Outcome::Ok(Some(_)));
+        let is_get = |operation: &Operation| matches!(operation.outcome, OperationOutcome::Ok(Some(_)));
         let late = operations.iter().rposition(is_get).expect("someone gets something");
-        operations[late].outcome = Outcome::Ok(Some(store.first.unwrap_or_else(|| "0".into())));
+        operations[late].outcome = OperationOutcome::Ok(Some(store.first.unwrap_or_else(|| "0".into())));
     }
     History { operations }
 }
@@ -63,11 +63,11 @@ impl Store {
         let kind = random.rand_range(0..10);
         let new = (self.puts + 1).to_string();
         let (call, outcome) = match kind {
-            0..5 => (Call::Get, Outcome::Ok(Some(self.value.as_str().into()))),
-            5..9 => (Call::Put(new.as_str().into()), Outcome::Ok(None)),
+            0..5 => (Call::Get, OperationOutcome::Ok(Some(self.value.as_str().into()))),
+            5..9 => (Call::Put(new.as_str().into()), OperationOutcome::Ok(None)),
             _ => {
                 let expected = Some(self.value.as_str().into());
-                (Call::CompareAndSet { expected, value: new.as_str().into() }, Outcome::Ok(None))
+                (Call::CompareAndSet { expected, value: new.as_str().into() }, OperationOutcome::Ok(None))
             }
         };
         if call != Call::Get {
@@ -81,7 +81,7 @@ impl Store {
             call,
             invoked: Micros(draft.invoked),
             returned: (!unheard).then_some(Micros(draft.returned)),
-            outcome: if unheard { Outcome::Unknown } else { outcome },
+            outcome: if unheard { OperationOutcome::Unknown } else { outcome },
         }
     }
 }

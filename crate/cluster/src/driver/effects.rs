@@ -15,7 +15,7 @@ use crate::panics::{fail, place_of};
 use super::Driver;
 
 /// What is known right after an action.
-pub(super) enum Outcome {
+pub(super) enum ActionOutcome {
     Done,
     /// It has started the fault with this number, which may hit later, or never.
     Started(u64),
@@ -35,7 +35,7 @@ enum Origin {
 #[derive(Default)]
 pub(super) struct Asked {
     /// The outcomes of the scenario's actions so far.
-    scripted: RefCell<Vec<Outcome>>,
+    scripted: RefCell<Vec<ActionOutcome>>,
     /// The faults that the test has started, with their numbers.
     started: RefCell<Vec<(Origin, u64)>>,
 }
@@ -45,7 +45,7 @@ impl Asked {
         self.scripted.borrow().len()
     }
 
-    pub(super) fn note_scripted(&self, outcome: Outcome) {
+    pub(super) fn note_scripted(&self, outcome: ActionOutcome) {
         self.scripted.borrow_mut().push(outcome);
     }
 }
@@ -57,9 +57,9 @@ impl Driver {
         let origin = Origin::Test(Location::caller(), action.name());
 
         match self.run_action(action) {
-            (_, Outcome::Done) => Ok(None),
-            (_, Outcome::NoEffect(reason)) => Err(Refused(reason)),
-            (_, Outcome::Started(fault)) => {
+            (_, ActionOutcome::Done) => Ok(None),
+            (_, ActionOutcome::NoEffect(reason)) => Err(Refused(reason)),
+            (_, ActionOutcome::Started(fault)) => {
                 self.asked.started.borrow_mut().push((origin, fault));
                 Ok(Some(fault))
             }
@@ -78,9 +78,9 @@ impl Driver {
 
     fn why_scripted_had_no_effect(&self, nth: usize) -> Option<String> {
         match self.asked.scripted.borrow().get(nth) {
-            Some(Outcome::Done) => None,
-            Some(&Outcome::Started(fault)) => self.why_no_hit(fault),
-            Some(Outcome::NoEffect(reason)) => Some(reason.clone()),
+            Some(ActionOutcome::Done) => None,
+            Some(&ActionOutcome::Started(fault)) => self.why_no_hit(fault),
+            Some(ActionOutcome::NoEffect(reason)) => Some(reason.clone()),
             None => Some(format!(
                 "The test ended before that, at {} ms. Wait for the action, for example with sleep_ms",
                 self.now()

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::linearizability::{self as lin, BUDGET, Call, Model, Outcome, check};
+use crate::check::linearizability::{self as lin, BUDGET, Call, Model, OperationOutcome, check};
 use crate::observe::history::{History, Operation};
 use crate::observe::observation::{Holders, Observation};
 use crate::raft::{Micros, NodeSet};
@@ -88,8 +88,8 @@ fn for_check(Operation { client, request, invoked, returned, .. }: &Operation) -
         call: request.value.as_deref().map_or(Call::Get, |value| Call::Put(value.into())),
         invoked: *invoked,
         returned: returned.as_ref().map(|&(at, _)| at),
-        outcome: returned.as_ref().map_or(Outcome::Unknown, |(_, read)| {
-            Outcome::Ok(request.value.is_none().then(|| read.as_str().into()))
+        outcome: returned.as_ref().map_or(OperationOutcome::Unknown, |(_, read)| {
+            OperationOutcome::Ok(request.value.is_none().then(|| read.as_str().into()))
         }),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::check::linearizability::{self as lin, BUDGET, Call, HistoryVerdict, Model, Outcome};
+use crate::check::linearizability::{self as lin, BUDGET, Call, HistoryVerdict, Model, OperationOutcome};
 use crate::engine::client_action::Verb;
 use crate::engine::process::SourceLocation;
 use crate::raft::Micros;
@@ -84,13 +84,15 @@ fn for_check(operation: Operation<'_>, winners: Option<&BTreeMap<u64, &str>>) ->
         (Verb::Append, None) => Call::Append(op.value.as_str().into()),
     };
     let outcome = match (returned, verb) {
-        (Some(read), Verb::Get) if winners.is_none() => Outcome::Ok(Some(read.value.as_str().into())),
-        (Some(read), Verb::Get) if read.is_ok() => Outcome::Ok(held(read.version, &read.value)),
-        (Some(read), Verb::Get) if read.err == "ErrNoKey" => Outcome::Ok(None),
-        (Some(_), Verb::Get) => Outcome::Unknown,
-        (Some(done), _) if done.is_ok() => Outcome::Ok(None),
-        (Some(done), _) if done.is_refusal() => Outcome::Fail,
-        _ => Outcome::Unknown,
+        (Some(read), Verb::Get) if winners.is_none() => {
+            OperationOutcome::Ok(Some(read.value.as_str().into()))
+        }
+        (Some(read), Verb::Get) if read.is_ok() => OperationOutcome::Ok(held(read.version, &read.value)),
+        (Some(read), Verb::Get) if read.err == "ErrNoKey" => OperationOutcome::Ok(None),
+        (Some(_), Verb::Get) => OperationOutcome::Unknown,
+        (Some(done), _) if done.is_ok() => OperationOutcome::Ok(None),
+        (Some(done), _) if done.is_refusal() => OperationOutcome::Fail,
+        _ => OperationOutcome::Unknown,
     };
     lin::Operation {
         client: op.clerk.to_string().as_str().into(),

@@ -84,18 +84,18 @@ impl Rpc {
         self.proposal.is_none() && self.error().is_some_and(names::says_not_leader)
     }
 
-    pub fn outcome(&self) -> Outcome {
-        self.reply.as_ref().map_or(Outcome::Unknown, |reply| reply.outcome)
+    pub fn outcome(&self) -> ReplyOutcome {
+        self.reply.as_ref().map_or(ReplyOutcome::Unknown, |reply| reply.outcome)
     }
 
     pub fn is_rejected(&self) -> bool {
-        self.outcome() == Outcome::Retry
+        self.outcome() == ReplyOutcome::Retry
     }
 }
 
 /// What a reply tells its clerk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum ReplyOutcome {
     Success,
     /// The clerk has to ask again.
     Retry,
@@ -111,7 +111,7 @@ pub struct Reply {
     /// What a report calls its error.
     pub error: Option<String>,
     /// `Unknown` until [`super::replies::decode`] has run.
-    pub outcome: Outcome,
+    pub outcome: ReplyOutcome,
     /// The line that chose the error or last changed the reply, or else the handler's first line.
     pub place: Option<SourceLocation>,
     /// The case that the handler took in its last `select`, if the run shows that.
@@ -128,7 +128,7 @@ impl Reply {
             when,
             error: names::error_in(&body),
             body,
-            outcome: Outcome::Unknown,
+            outcome: ReplyOutcome::Unknown,
             place,
             selected: None,
             is_without_start: false,

@@ -7,7 +7,7 @@ use crate::engine::client_action::Verb;
 use crate::json::Json;
 
 use super::bodies::{has_text, leaves};
-use super::log::{Outcome, Reply, ServiceLog};
+use super::log::{Reply, ReplyOutcome, ServiceLog};
 use super::names;
 
 /// A field with more different texts than this holds data.
@@ -90,7 +90,7 @@ fn usages<'a>(log: &'a ServiceLog, fields: &BTreeSet<String>) -> BTreeMap<Code<'
     all
 }
 
-fn outcome_of(reply: &Reply, code: &Code<'_>, usages: &BTreeMap<Code<'_>, Usage>) -> Outcome {
+fn outcome_of(reply: &Reply, code: &Code<'_>, usages: &BTreeMap<Code<'_>, Usage>) -> ReplyOutcome {
     let own = usages.iter().find(|(one, _)| *one == code).map_or_default(|(_, usage)| *usage);
     let mut others = usages.iter().filter(|(one, _)| *one != code).map(|(_, usage)| usage);
     let error = reply.error.as_deref().unwrap_or_default();
@@ -98,23 +98,27 @@ fn outcome_of(reply: &Reply, code: &Code<'_>, usages: &BTreeMap<Code<'_>, Usage>
     // A code can only ask for a retry if the clerks have another one to return on.
     let may_ask_for_retry = own.returned == 0 || others.clone().any(|other| other.returned > other.retried);
     if names::says_retry(error) {
-        return if may_ask_for_retry { Outcome::Retry } else { Outcome::Unknown };
+        return if may_ask_for_retry { ReplyOutcome::Retry } else { ReplyOutcome::Unknown };
     }
     match names::result_in(&reply.body) {
-        _ if names::says_refusal(error) => return Outcome::Refusal,
-        Some(result) if names::says_refusal(result) => return Outcome::Refusal,
+        _ if names::says_refusal(error) => return ReplyOutcome::Refusal,
+        Some(result) if names::says_refusal(result) => return ReplyOutcome::Refusal,
         // Some solutions leave "OK" in a reply that a flag or a number rejects.
-        Some(_) if own.rejected == 0 => return Outcome::Success,
+        Some(_) if own.rejected == 0 => return ReplyOutcome::Success,
         _ => {}
     }
     if own.confirmed > 0 {
-        return if own.rejected == 0 { Outcome::Success } else { Outcome::Unknown };
+        return if own.rejected == 0 { ReplyOutcome::Success } else { ReplyOutcome::Unknown };
     }
 
     // The handler has a code of its own for giving up. An empty one is more likely a path that forgets to set it.
     let has_code = code.0.is_some() || !code.1.is_empty();
     let gives_up = has_code && own.early > 0 && others.any(|other| other.confirmed > 0);
-    if may_ask_for_retry && (own.retried > 0 || gives_up) { Outcome::Retry } else { Outcome::Unknown }
+    if may_ask_for_retry && (own.retried > 0 || gives_up) {
+        ReplyOutcome::Retry
+    } else {
+        ReplyOutcome::Unknown
+    }
 }
 
 /// Gives every reply its outcome. Call it again if the log has grown.

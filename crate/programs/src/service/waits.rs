@@ -9,7 +9,7 @@ use crate::rules::key_value::{ClerkOp, Fate, Wrong};
 use super::bodies::go_text;
 use super::diagnosis::Blame;
 use super::events::Wait;
-use super::log::{Delivery, Operation, Outcome, Proposal, Rpc, Server, ServiceLog, When};
+use super::log::{Delivery, Operation, Proposal, ReplyOutcome, Rpc, Server, ServiceLog, When};
 
 /// What has lasted this long counts as lasting for ever. In the lab's network, a call can take 7 s to fail.
 pub const LONG: Micros = Micros(10_000_000);
@@ -165,9 +165,9 @@ fn never_served(log: &ServiceLog, op: &ClerkOp, leader: NodeId, answered: &[&Rpc
     // A missing key or a wrong version is a result, and no reason to retry.
     let may_be_refused = op.verb == Verb::Get || op.version.is_some();
     let is_final = |rpc: &&Rpc| match rpc.outcome() {
-        Outcome::Success => true,
-        Outcome::Refusal => may_be_refused,
-        Outcome::Retry | Outcome::Unknown => false,
+        ReplyOutcome::Success => true,
+        ReplyOutcome::Refusal => may_be_refused,
+        ReplyOutcome::Retry | ReplyOutcome::Unknown => false,
     };
     let is_clerks = answered.iter().all(is_final) && answered.iter().any(|rpc| rpc.is_heard);
 

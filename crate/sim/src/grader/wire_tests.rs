@@ -8,8 +8,8 @@ use crate::kv::Op;
 use crate::raft::{Message, Micros, NodeId, NodeSet, Term};
 use crate::sim::clients::{ClientContext, Clients};
 use crate::sim::{
-    Address, Body, ClientId, ClientSettings, Network, NetworkSettings, Outcome, Record, Reply, RequestId,
-    Scenario, Target, Transport,
+    Address, Body, ClientId, ClientSettings, MessageOutcome, Network, NetworkSettings, Record, Reply,
+    RequestId, Scenario, Target, Transport,
 };
 
 const CLIENT: ClientId = ClientId(0);
@@ -40,7 +40,7 @@ impl Wire {
     }
 
     /// A replica sends a message to another and names a leader. Returns how the message ends, if it does so on the way.
-    fn says(&mut self, from: NodeId, to: NodeId, leader: Option<NodeId>) -> Option<Outcome> {
+    fn says(&mut self, from: NodeId, to: NodeId, leader: Option<NodeId>) -> Option<MessageOutcome> {
         let body = Body::Raft(Message::TimeoutNow { term: Term(1) });
         self.transport.send(Micros::ZERO, from.into(), to.into(), leader, body);
         let drop_reason = self.transport.fresh().last().and_then(|(_, envelope)| envelope.doom);
@@ -102,9 +102,9 @@ fn get() -> Op {
 fn messages_between_replicas_count_even_if_they_do_not_arrive() {
     let mut wire = Wire::new(0.0);
     wire.transport.network.set_cut((S1, S2), true);
-    assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(Outcome::Cut), 1));
+    assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(MessageOutcome::Cut), 1));
     let mut wire = Wire::new(1.0);
-    assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(Outcome::Lost), 1));
+    assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (Some(MessageOutcome::Lost), 1));
     let mut wire = Wire::new(0.0);
     wire.living = NodeSet::only(S1);
     assert_eq!((wire.says(S1, S2, None), wire.total_msgs()), (None, 1), "whoever lives");
@@ -119,7 +119,7 @@ fn each_message_to_all_replicas_is_lost_or_delivered_separately() {
         deliveries.push((1..5).map(|to| wire.says(S1, NodeId(to), None)).collect::<Vec<_>>());
     }
     assert_eq!(wire.total_msgs(), 4 * 50);
-    assert!(deliveries.iter().all(|delivery| delivery[0] == Some(Outcome::Cut)));
+    assert!(deliveries.iter().all(|delivery| delivery[0] == Some(MessageOutcome::Cut)));
     let mut of_the_others: Vec<_> = deliveries
         .iter()
         .map(|delivery| delivery[1..].iter().filter(|reason| reason.is_some()).count())

@@ -6,7 +6,7 @@ use crate::kv::{Effect, Op};
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
 use crate::scenario::Address;
 use crate::sim::cluster::Cluster;
-use crate::sim::network::envelope::Outcome;
+use crate::sim::network::envelope::MessageOutcome;
 
 use super::narrate_corrections::corrected;
 use super::narrate_event::describe_event;
@@ -277,10 +277,12 @@ pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String
             format!("{who} restarts in term {term} with {}", entries(last.0))
         }
         RecordKind::Ended { to, kind, how } => match (format!("{who}'s {}", kind.name()), how) {
-            (name, Outcome::Lost) => format!("{name} to {to} is lost"),
-            (name, Outcome::Cut) => format!("{name} to {to} is blocked by a cut link"),
-            (name, Outcome::Down) => format!("{name} finds {to} down"),
-            (name, Outcome::Dropped | Outcome::Delivered) => format!("{name} to {to} is dropped"),
+            (name, MessageOutcome::Lost) => format!("{name} to {to} is lost"),
+            (name, MessageOutcome::Cut) => format!("{name} to {to} is blocked by a cut link"),
+            (name, MessageOutcome::Down) => format!("{name} finds {to} down"),
+            (name, MessageOutcome::Dropped | MessageOutcome::Delivered) => {
+                format!("{name} to {to} is dropped")
+            }
         },
         RecordKind::CutOff { side } => {
             let are = if side.len() == 1 { "is" } else { "are" };

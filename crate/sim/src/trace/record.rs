@@ -6,7 +6,7 @@
 use crate::kv::Effect;
 use crate::raft::{Event, LogIndex, Micros, NodeId, NodeSet, Rule, Term};
 use crate::scenario::{Address, MessageId};
-use crate::sim::network::envelope::{Kind, Outcome, RequestId};
+use crate::sim::network::envelope::{Kind, MessageOutcome, RequestId};
 
 /// One thing that happened.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -56,7 +56,7 @@ pub enum RecordKind {
         /// The kind of the message.
         kind: Kind,
         /// How it ended.
-        how: Outcome,
+        how: MessageOutcome,
     },
     /// A user changed what happens to a message in flight.
     Handled {

@@ -1,7 +1,7 @@
 //! What a run lacks for a stale read that a client can see. That takes comparing requests, which a predicate cannot do.
 
 use crate::check::Invariant;
-use crate::check::linearizability::{Call, History, Operation, Outcome};
+use crate::check::linearizability::{Call, History, Operation, OperationOutcome};
 use crate::exercise::Attempt;
 use crate::raft::{Micros, Node, Role};
 
@@ -45,11 +45,12 @@ fn next_step(attempt: &Attempt) -> String {
     let history = History::of(cluster.clients());
     let is_confirmed_by_newest = |put: &Operation| {
         let mut answers = cluster.clients().history().iter_from(0).filter_map(|asked| asked.answer.as_ref());
-        matches!(put.outcome, Outcome::Ok(_))
+        matches!(put.outcome, OperationOutcome::Ok(_))
             && answers.any(|&(at, from, _)| from == newest && put.returned == Some(at))
     };
     let is_repeated = |put: &Operation| {
-        let mut confirmed = history.operations.iter().filter(|other| matches!(other.outcome, Outcome::Ok(_)));
+        let mut confirmed =
+            history.operations.iter().filter(|other| matches!(other.outcome, OperationOutcome::Ok(_)));
         confirmed
             .any(|other| other.key == put.key && other.call == put.call && !is_confirmed_by_newest(other))
     };

@@ -2,7 +2,7 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Event, Micros, Node, NodeId, Role, Term};
-use crate::sim::{HostEvent, Incident, Kind, MessageSummary, Outcome, Record, RecordKind, Replica};
+use crate::sim::{HostEvent, Incident, Kind, MessageOutcome, MessageSummary, Record, RecordKind, Replica};
 
 use super::case::{Case, event_of};
 
@@ -282,8 +282,8 @@ impl<'a> Leadership<'a> {
                 return None;
             }
             match case.record_kind(lost)? {
-                RecordKind::Ended { how: Outcome::Down, .. } => case.crash_before(lost, to),
-                RecordKind::Ended { how: Outcome::Cut, .. } => case.blocking_cut(lost, from, to),
+                RecordKind::Ended { how: MessageOutcome::Down, .. } => case.crash_before(lost, to),
+                RecordKind::Ended { how: MessageOutcome::Cut, .. } => case.blocking_cut(lost, from, to),
                 _ => Some(lost),
             }
         };

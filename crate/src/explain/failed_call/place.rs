@@ -11,7 +11,9 @@ use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::trouble::part::Part;
 use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
-use crate::sim::{Address, Body, ClientOperation, Envelope, Kind, Outcome, Record, RecordKind, Reply, Wait};
+use crate::sim::{
+    Address, Body, ClientOperation, Envelope, Kind, MessageOutcome, Record, RecordKind, Reply, Wait,
+};
 
 use super::Call;
 use super::replay::{Attempt, Replay};
@@ -212,7 +214,7 @@ impl Scene<'_> {
     }
 
     /// Why a message in flight will not arrive, as things stand.
-    fn obstacle(&self, message: &Envelope) -> Option<Outcome> {
+    fn obstacle(&self, message: &Envelope) -> Option<MessageOutcome> {
         let cluster = self.case.cluster;
         if cluster.is_unread(message.id) {
             return None;
@@ -220,7 +222,7 @@ impl Scene<'_> {
 
         let is_cut = cluster.transport().network.blocks(message.from, message.to);
         let is_down = matches!(message.to, Address::Replica(to) if !self.case.is_up(to));
-        message.doom.or(is_cut.then_some(Outcome::Cut)).or(is_down.then_some(Outcome::Down))
+        message.doom.or(is_cut.then_some(MessageOutcome::Cut)).or(is_down.then_some(MessageOutcome::Down))
     }
 
     fn on_link(&self, message: &Envelope) -> Stay {
@@ -640,11 +642,13 @@ impl Scene<'_> {
 pub(super) type End = (String, Option<Part>);
 
 /// Why a message of this attempt did not arrive.
-fn stopped_by(how: Outcome, operation: &ClientOperation, &Attempt { to, .. }: &Attempt) -> End {
+fn stopped_by(how: MessageOutcome, operation: &ClientOperation, &Attempt { to, .. }: &Attempt) -> End {
     let client = operation.client;
     match how {
-        Outcome::Down => (format!("The request went to {to}, which was down"), Some(Part::Restart(to))),
-        Outcome::Cut => (format!("{client} was cut off from {to}"), Some(Part::Heal)),
+        MessageOutcome::Down => {
+            (format!("The request went to {to}, which was down"), Some(Part::Restart(to)))
+        }
+        MessageOutcome::Cut => (format!("{client} was cut off from {to}"), Some(Part::Heal)),
         _ => (format!("A message between {client} and {to} was dropped"), Some(Part::EndLoss)),
     }
 }

@@ -5,7 +5,7 @@ use crate::explain::evidence::case::{Case, configuration_name, event_of};
 use crate::explain::evidence::leadership::{OF_A_LEADER, ends_leadership};
 use crate::explain::laws::Law;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, NodeId, Role, Rule, Term};
-use crate::sim::{Address, Handled, Outcome, Record, RecordKind};
+use crate::sim::{Address, Handled, MessageOutcome, Record, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
     let begins =
@@ -276,7 +276,7 @@ fn of_leader(
 /// A leader's undelivered messages, grouped by outcome.
 fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usize) -> Vec<Reason> {
     let in_time = case.trace.rare(0..end).rev().take_while(|(_, record)| record.at >= since);
-    let ended: Vec<(usize, Outcome)> = in_time
+    let ended: Vec<(usize, MessageOutcome)> = in_time
         .filter_map(|(number, record)| match record.kind {
             RecordKind::Ended { to, kind, how }
                 if record.subject == Some(leader.into())
@@ -288,22 +288,22 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
             _ => None,
         })
         .collect();
-    let describe_outcome = |wanted: Outcome, how: &str| {
+    let describe_outcome = |wanted: MessageOutcome, how: &str| {
         let mut such = ended.iter().filter(|(_, how)| *how == wanted);
         let count = such.clone().count();
         let (last, _) = such.next()?;
         let messages = if count == 1 { "A message".to_owned() } else { format!("{count} messages") };
         let were = if count == 1 { "was" } else { "were" };
-        let cut = (wanted == Outcome::Cut).then(|| case.blocking_cut(*last, leader, id)).flatten();
+        let cut = (wanted == MessageOutcome::Cut).then(|| case.blocking_cut(*last, leader, id)).flatten();
         let moments = cut.into_iter().chain([*last]).filter_map(|number| case.moment(number));
         Some(
             Reason::of(format!("{messages} from {leader} to {id} {were} {how} in that time.")).since(moments),
         )
     };
     [
-        describe_outcome(Outcome::Cut, "stopped by a cut link"),
-        describe_outcome(Outcome::Lost, "lost"),
-        describe_outcome(Outcome::Dropped, "dropped manually"),
+        describe_outcome(MessageOutcome::Cut, "stopped by a cut link"),
+        describe_outcome(MessageOutcome::Lost, "lost"),
+        describe_outcome(MessageOutcome::Dropped, "dropped manually"),
     ]
     .into_iter()
     .flatten()

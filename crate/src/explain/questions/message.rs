@@ -3,7 +3,7 @@
 use crate::explain::answer::{Answer, Reason};
 use crate::explain::evidence::case::Case;
 use crate::raft::NodeId;
-use crate::sim::{Address, Envelope, MessageId, Outcome, RecordKind};
+use crate::sim::{Address, Envelope, MessageId, MessageOutcome, RecordKind};
 
 pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
     let transport = case.cluster.transport();
@@ -78,15 +78,17 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     };
     let at = case.moment(number);
     let reason = match (how, to) {
-        (Outcome::Lost, _) => Some(Reason::of("The network loses some messages. The seed decides which.")),
-        (Outcome::Cut, _) => Some(match ends {
+        (MessageOutcome::Lost, _) => {
+            Some(Reason::of("The network loses some messages. The seed decides which."))
+        }
+        (MessageOutcome::Cut, _) => Some(match ends {
             Some(ends) => met_a_cut(case, ends, number),
             None => Reason::of(
                 "The client and the replica were in different regions, and one of those was cut off.",
             ),
         }),
-        (Outcome::Down, Address::Replica(to)) => Some(found_down(case, to, number)),
-        (Outcome::Dropped, _) => Some(Reason::of("It was dropped manually.")),
+        (MessageOutcome::Down, Address::Replica(to)) => Some(found_down(case, to, number)),
+        (MessageOutcome::Dropped, _) => Some(Reason::of("It was dropped manually.")),
         _ => None,
     };
     Some(answer.because(reason.map(|reason| reason.since(at))))

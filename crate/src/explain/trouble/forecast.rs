@@ -32,7 +32,7 @@ impl Fix {
 
 /// From worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Outcome {
+pub(crate) enum ForecastOutcome {
     Fails,
     /// It depends on who wins an election, or on which messages get through.
     Unsure,
@@ -99,7 +99,7 @@ impl<'a> Forecast<'a> {
         }
     }
 
-    pub(crate) fn outcome(&self, fix: Fix) -> Outcome {
+    pub(crate) fn outcome(&self, fix: Fix) -> ForecastOutcome {
         let leaders = self.possible_leaders(fix);
         let up = self.everyone.without(self.down).with(fix.started);
         let asked = self.waiting.asked(up);
@@ -112,15 +112,15 @@ impl<'a> Forecast<'a> {
         };
 
         if !leaders.iter().any(can_serve) {
-            return Outcome::Fails;
+            return ForecastOutcome::Fails;
         }
 
         let asked = asked.with(self.waiting.maybe_asked(up));
         let has_winner = leaders.iter().any(|id| self.can_win(fix, id));
         if has_winner && leaders.iter().all(|id| can_serve(id) && self.stays(fix, id, leaders, asked)) {
-            Outcome::Works
+            ForecastOutcome::Works
         } else {
-            Outcome::Unsure
+            ForecastOutcome::Unsure
         }
     }
 

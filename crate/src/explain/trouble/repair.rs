@@ -8,7 +8,7 @@ use crate::explain::evidence::case::names;
 use crate::raft::{Configuration, NodeId, NodeSet};
 
 use super::diagnosis::Diagnosis;
-use super::forecast::{Fix, Forecast, Outcome};
+use super::forecast::{Fix, Forecast, ForecastOutcome};
 use super::part::{self, Part, RESTART, UNFREEZE};
 use super::waiting::Unanswered;
 
@@ -109,12 +109,12 @@ pub(crate) fn uncertain(diagnosis: &Diagnosis<'_>) -> Option<String> {
     let forecast = Forecast::new(diagnosis);
     let started = forecast.startable.within(forecast.down).within(diagnosis.links.configuration.all_voters());
     let mut fix = Fix { started, heals: false, ends_loss: false };
-    if forecast.outcome(fix) == Outcome::Fails {
+    if forecast.outcome(fix) == ForecastOutcome::Fails {
         return None;
     }
 
     for spare in started.iter().collect::<Vec<_>>().into_iter().rev() {
-        if forecast.outcome(fix.without(spare)) != Outcome::Fails {
+        if forecast.outcome(fix.without(spare)) != ForecastOutcome::Fails {
             fix = fix.without(spare);
         }
     }
@@ -140,7 +140,7 @@ fn shortest_fix(forecast: &Forecast<'_>) -> Option<Fix> {
             let mut outcome = forecast.outcome(fix);
             for spare in doubtful.iter().chain(fix.started.without(doubtful).iter()) {
                 let without_it = forecast.outcome(fix.without(spare));
-                if without_it >= outcome.max(Outcome::Unsure) {
+                if without_it >= outcome.max(ForecastOutcome::Unsure) {
                     (fix, outcome) = (fix.without(spare), without_it);
                 }
             }
@@ -155,10 +155,10 @@ fn shortest_fix(forecast: &Forecast<'_>) -> Option<Fix> {
 
 /// Whether a fix works, and needs all of its parts.
 fn is_exact(forecast: &Forecast<'_>, fix: Fix) -> bool {
-    let fails = |smaller: Fix| forecast.outcome(smaller) == Outcome::Fails;
+    let fails = |smaller: Fix| forecast.outcome(smaller) == ForecastOutcome::Fails;
 
     fix.len() > 0
-        && forecast.outcome(fix) == Outcome::Works
+        && forecast.outcome(fix) == ForecastOutcome::Works
         && (!fix.heals || fails(Fix { heals: false, ..fix }))
         && (!fix.ends_loss || fails(Fix { ends_loss: false, ..fix }))
         && fix.started.iter().all(|id| fails(fix.without(id)))

@@ -4,7 +4,7 @@ use raft_playground::explain::Question;
 use raft_playground::raft::{Event, NodeId, ReadWay};
 use raft_playground::scenario::Defence;
 use raft_playground::sim::HostEvent;
-use raft_playground::sim::{Outcome, RecordKind};
+use raft_playground::sim::{MessageOutcome, RecordKind};
 
 use super::{Claim, Said, replica};
 
@@ -63,12 +63,12 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some((said.cited(0)?..=said.cited(1)?).all(|step| said.after(step, found.ids[0]).role.is_none()))
     }),
     ("The network loses some", |said, _| {
-        Some(said.message_in(said.cited(0)?)?.envelope.doom == Some(Outcome::Lost))
+        Some(said.message_in(said.cited(0)?)?.envelope.doom == Some(MessageOutcome::Lost))
     }),
     ("It arrived at # ms", |said, found| {
         let Question::Message { message } = said.question else { return None };
         let (step, how) = said.witness.message(message).end?;
-        Some(how == Outcome::Delivered && said.time(step) == found.numbers[0])
+        Some(how == MessageOutcome::Delivered && said.time(step) == found.numbers[0])
     }),
     ("$ crashed", |said, found| {
         let (Some((leader, end)), Some(crash)) = (lost_quorum(said), said.cited(0)) else {
@@ -76,7 +76,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         };
         let is_voter = said.before(end, leader).configuration.all_voters().contains(found.ids[0]);
         let mut ends = said.messages(leader, found.ids[0]).filter_map(|sent| sent.end);
-        Some(is_voter && ends.any(|(step, how)| how == Outcome::Down && (crash..end).contains(&step)))
+        Some(is_voter && ends.any(|(step, how)| how == MessageOutcome::Down && (crash..end).contains(&step)))
     }),
     ("Until then it cannot send or receive", |said, _| {
         let Question::Replica { replica } = said.question else { return None };

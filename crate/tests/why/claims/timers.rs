@@ -1,7 +1,7 @@
 //! Claims about why an election timer ran out.
 
 use raft_playground::raft::{NodeId, Role};
-use raft_playground::sim::{Kind, Outcome};
+use raft_playground::sim::{Kind, MessageOutcome};
 
 use super::{Claim, Said, replica};
 use crate::witness::Sent;
@@ -29,9 +29,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("when it stopped leading", |said, _| Some(said.cited(0)? == timer(said)?.set)),
     ("when the run began", |said, _| Some(timer(said)?.set == 0)),
     ("from $ to $ w* stopped by a cut link in that time", |said, found| {
-        missed(said, found.ids[0], Outcome::Cut)
+        missed(said, found.ids[0], MessageOutcome::Cut)
     }),
-    ("from $ to $ w* lost in that time", |said, found| missed(said, found.ids[0], Outcome::Lost)),
+    ("from $ to $ w* lost in that time", |said, found| missed(said, found.ids[0], MessageOutcome::Lost)),
     ("$ was the leader, and none of its messages was lost*. It sends a heartbeat every", |said, found| {
         let Timer { owner, fired, .. } = timer(said)?;
         let leader = said.after(fired, found.ids[0]);
@@ -122,17 +122,18 @@ fn is_of_leader(sent: &Sent) -> bool {
 }
 
 /// The fates of a leader's messages that were read or lost while the timer ran.
-fn due_meanwhile(said: &Said<'_>, leader: NodeId) -> Option<Vec<Outcome>> {
+fn due_meanwhile(said: &Said<'_>, leader: NodeId) -> Option<Vec<MessageOutcome>> {
     let Timer { owner, set, fired } = timer(said)?;
     let ends = said.messages(leader, owner).filter(|sent| is_of_leader(sent)).filter_map(|sent| sent.end);
-    let is_meanwhile = |&(step, how): &(usize, Outcome)| {
-        let is_tie = matches!(how, Outcome::Lost | Outcome::Cut) && said.time(step) == said.time(set);
+    let is_meanwhile = |&(step, how): &(usize, MessageOutcome)| {
+        let is_tie =
+            matches!(how, MessageOutcome::Lost | MessageOutcome::Cut) && said.time(step) == said.time(set);
         (set < step || is_tie) && step < fired
     };
     Some(ends.filter(is_meanwhile).map(|(_, how)| how).collect())
 }
 
-fn missed(said: &Said<'_>, leader: NodeId, how: Outcome) -> Option<bool> {
+fn missed(said: &Said<'_>, leader: NodeId, how: MessageOutcome) -> Option<bool> {
     let claimed = said.text.split(' ').next()?.parse().unwrap_or(1);
     Some(due_meanwhile(said, leader)?.iter().filter(|&&fate| fate == how).count() == claimed)
 }

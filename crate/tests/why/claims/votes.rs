@@ -2,7 +2,7 @@
 
 use raft_playground::explain::Question;
 use raft_playground::raft::{Message, NodeId, Role, Rule};
-use raft_playground::sim::{Body, Kind, Outcome};
+use raft_playground::sim::{Body, Kind, MessageOutcome};
 
 use super::{Claim, Said};
 use crate::pattern::find;
@@ -76,7 +76,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         };
         let was_counted = said.messages(voter, candidate).any(|sent| {
             matches!(sent.envelope.body, Body::Raft(Message::Vote { granted: true, term }) if term.0 == found.numbers[0])
-                && matches!(sent.end, Some((step, Outcome::Delivered)) if said.before(step, candidate).role == Some(Role::Candidate))
+                && matches!(sent.end, Some((step, MessageOutcome::Delivered)) if said.before(step, candidate).role == Some(Role::Candidate))
         });
         let has_won = (0..=said.last_step()).any(|step| is_in_term(step, Role::Leader));
         Some(was_counted && (has_won || !said.text.contains("and won")))

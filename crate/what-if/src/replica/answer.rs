@@ -40,7 +40,7 @@ pub struct ReplicaAnswer {
 
 /// What an answer decides. The indexes are those for the message's sender, and only a reply can move them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct AnswerOutcome {
     pub term: i32,
     pub role: WhatIfRole,
     pub log: Log,
@@ -62,14 +62,14 @@ fn within(value: Option<i32>, range: RangeInclusive<i32>, place: &str) -> Result
 
 impl Case {
     /// The outcome if she changes nothing and sends no reply.
-    pub(super) fn unchanged(&self) -> Outcome {
+    pub(super) fn unchanged(&self) -> AnswerOutcome {
         let &Replica { term, role, log, commit_index, match_index, next_index, .. } = self.own();
         let (match_index, next_index) = (match_index[self.rpc.sender()], next_index[self.rpc.sender()]);
-        Outcome { term, role, log, commit_index, match_index, next_index, reply: None }
+        AnswerOutcome { term, role, log, commit_index, match_index, next_index, reply: None }
     }
 
     /// How the model handles the message.
-    pub(super) fn outcome_under(&self, rules: &Rules) -> (Outcome, Trace) {
+    pub(super) fn outcome_under(&self, rules: &Rules) -> (AnswerOutcome, Trace) {
         let is_request = self.rpc.reply.is_none();
         let fate = if is_request { Fate::DropReply } else { Fate::Deliver };
         let mut cluster = self.cluster;
@@ -77,7 +77,7 @@ impl Case {
 
         let own = &cluster.replicas[self.rpc.receiver()];
         let &Replica { term, role, log, commit_index, .. } = own;
-        let mut outcome = Outcome { term, role, log, commit_index, ..self.unchanged() };
+        let mut outcome = AnswerOutcome { term, role, log, commit_index, ..self.unchanged() };
         if is_request {
             outcome.reply = trace.rpc.map(|rpc| rpc.is_accepted());
         } else if self.rpc.kind() == Kind::AppendReply {
@@ -88,12 +88,12 @@ impl Case {
     }
 
     /// Fails if the page's controls cannot give this answer.
-    pub(super) fn outcome_of(&self, answer: &ReplicaAnswer) -> Result<Outcome, BadInput> {
+    pub(super) fn outcome_of(&self, answer: &ReplicaAnswer) -> Result<AnswerOutcome, BadInput> {
         let (before, kind) = (self.unchanged(), self.rpc.kind());
         if answer.term != before.term && answer.term != self.rpc.arriving_term() {
             return Err(BadInput::new("term".into(), "expected the replica's term or the message's".into()));
         }
-        let mut outcome = Outcome { term: answer.term, role: answer.role, ..before };
+        let mut outcome = AnswerOutcome { term: answer.term, role: answer.role, ..before };
 
         if self.rpc.reply.is_none() {
             let missing = || BadInput::new("reply".into(), "a request needs a reply: true or false".into());
@@ -145,7 +145,7 @@ impl Case {
     }
 
     /// The answer that leads to one of the model's outcomes, with every field that the case asks.
-    pub(super) fn answer_for(&self, outcome: &Outcome) -> ReplicaAnswer {
+    pub(super) fn answer_for(&self, outcome: &AnswerOutcome) -> ReplicaAnswer {
         let (has_entries, has_indexes) = (self.rpc.kind() == Kind::AppendEntries, self.asks_indexes());
         let keeps = self.own().log.shared_with(&outcome.log);
         let added = &outcome.log.entries()[keeps as usize..];
@@ -165,9 +165,9 @@ impl Case {
     }
 
     /// The cluster just after her answer. The network holds her reply in the request's slot.
-    pub(super) fn after(&self, raft: &Rules, outcome: &Outcome) -> Cluster {
+    pub(super) fn after(&self, raft: &Rules, outcome: &AnswerOutcome) -> Cluster {
         let (me, sender, before) = (self.rpc.receiver(), self.rpc.sender(), self.own());
-        let &Outcome { term, role, log, commit_index, .. } = outcome;
+        let &AnswerOutcome { term, role, log, commit_index, .. } = outcome;
         let mut own = Replica { term, role, log, commit_index, ..*before };
 
         // She has no controls for the rest of her state, so it follows Figure 2.

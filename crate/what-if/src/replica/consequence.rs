@@ -16,7 +16,7 @@ use crate::rules::Rules;
 use crate::rules::lines::Line;
 use crate::search::losses::LossSearch;
 
-use super::answer::{Outcome, ReplicaAnswer};
+use super::answer::{AnswerOutcome, ReplicaAnswer};
 use super::case::{Case, Origin};
 use super::judge::Comparison;
 use super::v2::ReplicaBranch;
@@ -71,13 +71,13 @@ pub fn consequence(
     Ok(ReplicaConsequence::Harm { setup, run: Box::new(run), with_raft: Box::new(with_raft) })
 }
 
-pub fn shortest_harm(raft: &Rules, case: &Case, outcome: &Outcome) -> Option<Vec<Move>> {
+pub fn shortest_harm(raft: &Rules, case: &Case, outcome: &AnswerOutcome) -> Option<Vec<Move>> {
     let answered = case.after(raft, outcome);
     (0..SEARCHES).filter_map(|nth| search(raft, case, &answered, nth, RUNS_PER_SEARCH)).min_by_key(Vec::len)
 }
 
 /// A quick test for the generator. If it holds, `consequence` finds a harmful run too.
-pub fn does_harm(raft: &Rules, case: &Case, outcome: &Outcome) -> bool {
+pub fn does_harm(raft: &Rules, case: &Case, outcome: &AnswerOutcome) -> bool {
     let answered = case.after(raft, outcome);
 
     // A second vote elects two leaders, also where the case shows its empty logs.
@@ -128,7 +128,7 @@ fn search(raft: &Rules, case: &Case, answered: &Cluster, nth: u64, runs: usize) 
 }
 
 /// The case's history, then the answer, then `moves`.
-fn run_after(raft: &Rules, case: &Case, outcome: &Outcome, moves: &[Move]) -> WhatIfRun {
+fn run_after(raft: &Rules, case: &Case, outcome: &AnswerOutcome, moves: &[Move]) -> WhatIfRun {
     let setup = case.history.len();
     let mut run = replay(raft, case.cluster.size, &case.history);
     run.options.clear();
@@ -189,7 +189,7 @@ fn without_unused(mut cluster: Cluster, coming: &[Move]) -> Cluster {
     cluster
 }
 
-fn answer_caption(case: &Case, outcome: &Outcome, fate: Fate) -> String {
+fn answer_caption(case: &Case, outcome: &AnswerOutcome, fate: Fate) -> String {
     let ending = if fate == Fate::DropReply { " The reply is lost." } else { "" };
     format!("You are {}. You {}.{ending}", name(case.rpc.receiver()), case.actions(outcome))
 }

@@ -8,7 +8,7 @@ use crate::model::state::WhatIfRole as Role;
 use crate::rules::Rules;
 use crate::rules::lines::Line;
 
-use super::answer::{Outcome, ReplicaAnswer};
+use super::answer::{AnswerOutcome, ReplicaAnswer};
 use super::case::{Case, Kind, Origin};
 use super::fact::ReplicaFact::{self, *};
 use super::v2::ReplicaBranch;
@@ -50,9 +50,9 @@ type Reason = (&'static str, ReplicaFact);
 /// Her answer beside Raft's.
 pub(super) struct Comparison<'a> {
     case: &'a Case,
-    before: Outcome,
-    pub hers: Outcome,
-    pub raft: Outcome,
+    before: AnswerOutcome,
+    pub hers: AnswerOutcome,
+    pub raft: AnswerOutcome,
     /// How Raft's lines decided.
     trace: Trace,
 }
@@ -70,7 +70,7 @@ impl Case {
 }
 
 impl<'a> Comparison<'a> {
-    pub fn new(rules: &Rules, case: &'a Case, hers: Outcome) -> Self {
+    pub fn new(rules: &Rules, case: &'a Case, hers: AnswerOutcome) -> Self {
         let (raft, trace) = case.outcome_under(rules);
         Self { case, before: case.unchanged(), hers, raft, trace }
     }

@@ -7,7 +7,7 @@ use crate::model::state::WhatIfRole as Role;
 use crate::replay::words::{commands, list, name};
 use crate::rules::Rules;
 
-use super::answer::{Outcome, ReplicaAnswer};
+use super::answer::{AnswerOutcome, ReplicaAnswer};
 use super::case::{Case, Kind, ReplicaCase};
 use super::fact::role_name;
 use super::judge::{Comparison, ReplicaVerdict};
@@ -59,7 +59,7 @@ impl Case {
     }
 
     /// An answer in words, to follow "You".
-    pub(super) fn actions(&self, outcome: &Outcome) -> String {
+    pub(super) fn actions(&self, outcome: &AnswerOutcome) -> String {
         let (before, sender) = (self.unchanged(), name(self.rpc.sender()));
         let kept = before.log.shared_with(&outcome.log) as usize;
         let (deleted, added) = (&before.log.entries()[kept..], &outcome.log.entries()[kept..]);

@@ -19,7 +19,7 @@ const TIME_LIMIT: usize = 20_000;
 const TIMINGS: u64 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum RecoveryOutcome {
     /// Every running replica applied a new command within this many milliseconds.
     Recovered(usize),
     Stuck,
@@ -31,20 +31,23 @@ pub enum Outcome {
 }
 
 pub fn is_stuck(cluster: &Cluster, rules: &Rules) -> bool {
-    outcome(cluster, rules) == Outcome::Stuck
+    outcome(cluster, rules) == RecoveryOutcome::Stuck
 }
 
 /// Like [`is_stuck`], but also if only the length of the model's logs stands in the way.
 pub fn never_recovers(cluster: &Cluster, rules: &Rules) -> bool {
     (0..TIMINGS).all(|seed| {
-        matches!(recover(cluster, rules, seed, &mut Vec::new()), Outcome::Stuck | Outcome::NeedsLongerLog)
+        matches!(
+            recover(cluster, rules, seed, &mut Vec::new()),
+            RecoveryOutcome::Stuck | RecoveryOutcome::NeedsLongerLog
+        )
     })
 }
 
 /// The first outcome that is not `Stuck`, if any timing has one.
-pub fn outcome(cluster: &Cluster, rules: &Rules) -> Outcome {
+pub fn outcome(cluster: &Cluster, rules: &Rules) -> RecoveryOutcome {
     let mut outcomes = (0..TIMINGS).map(|seed| recover(cluster, rules, seed, &mut Vec::new()));
-    outcomes.find(|&one| one != Outcome::Stuck).unwrap_or(Outcome::Stuck)
+    outcomes.find(|&one| one != RecoveryOutcome::Stuck).unwrap_or(RecoveryOutcome::Stuck)
 }
 
 /// Whether a replica has applied a command that was written after `start`.
@@ -54,7 +57,7 @@ pub fn has_progressed(start: &Cluster, now: &Cluster, replica: usize) -> bool {
 }
 
 /// Appends the moves of the recovery to `moves`.
-pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>) -> Outcome {
+pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>) -> RecoveryOutcome {
     let mut cluster = *start;
     let mut random = Random::new(seed, 0);
     let mut timeout = || SHORTEST_ELECTION_TIMEOUT + random.below(SHORTEST_ELECTION_TIMEOUT);
@@ -92,19 +95,19 @@ pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>)
             }
         }
         if cluster.loss.is_some() {
-            return Outcome::LostData;
+            return RecoveryOutcome::LostData;
         }
         if running.iter().all(|&replica| has_progressed(start, &cluster, replica)) {
-            return Outcome::Recovered(now);
+            return RecoveryOutcome::Recovered(now);
         }
     }
 
     if reached_limit {
-        Outcome::ReachedLimit
+        RecoveryOutcome::ReachedLimit
     } else if could_help(&cluster, rules) {
-        Outcome::NeedsLongerLog
+        RecoveryOutcome::NeedsLongerLog
     } else {
-        Outcome::Stuck
+        RecoveryOutcome::Stuck
     }
 }
 

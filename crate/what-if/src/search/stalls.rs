@@ -4,7 +4,7 @@ use crate::model::moves::{MAX_MOVES, WhatIfMove as Move};
 use crate::model::state::Cluster;
 use crate::rules::Rules;
 
-use super::recovery::{Outcome, is_stuck, recover};
+use super::recovery::{RecoveryOutcome, is_stuck, recover};
 use super::shrink::{renumber, shrink};
 use super::until_stuck::until_stuck;
 use super::walk::{Random, Walk};
@@ -68,11 +68,11 @@ impl StallSearch {
         let outcome = recover(&cluster, rules, self.runs as u64, &mut moves);
         self.recovery_moves += moves.len() - faults;
         match outcome {
-            Outcome::Recovered(time) if minority_down => {
+            RecoveryOutcome::Recovered(time) if minority_down => {
                 self.recoveries += 1;
                 self.recovery_time += time as u64;
             }
-            Outcome::Stuck if faults < MAX_MOVES && is_stuck(&cluster, rules) => {
+            RecoveryOutcome::Stuck if faults < MAX_MOVES && is_stuck(&cluster, rules) => {
                 moves.truncate(faults);
                 let Some(unshrunk) = until_stuck(rules, size, &moves) else {
                     self.unjudged += 1;
@@ -83,11 +83,13 @@ impl StallSearch {
                 let moves = renumber(shrink(moves, &fails), &fails);
                 return Some(until_stuck(rules, size, &moves).unwrap_or(unshrunk));
             }
-            Outcome::LostData if moves.len() <= MAX_MOVES => {
+            RecoveryOutcome::LostData if moves.len() <= MAX_MOVES => {
                 return Some(shrink(moves, &|moves| start.after(rules, moves).loss.is_some()));
             }
-            Outcome::LostData | Outcome::ReachedLimit | Outcome::NeedsLongerLog => self.unjudged += 1,
-            Outcome::Recovered(_) | Outcome::Stuck => {}
+            RecoveryOutcome::LostData | RecoveryOutcome::ReachedLimit | RecoveryOutcome::NeedsLongerLog => {
+                self.unjudged += 1;
+            }
+            RecoveryOutcome::Recovered(_) | RecoveryOutcome::Stuck => {}
         }
         None
     }

@@ -2,7 +2,7 @@ use crate::answer::WhatIfAnswer;
 use crate::model::state::{Cluster, SIZES};
 use crate::rules::Rules;
 use crate::search::WhatIfVerdict as Verdict;
-use crate::search::recovery::{Outcome, recover};
+use crate::search::recovery::{RecoveryOutcome, recover};
 use crate::{Search, WhatIfGame, WhatIfTask, check, describe, gallery, play};
 
 use super::{game, short_search};
@@ -95,7 +95,7 @@ fn a_stuck_run_goes_on_until_the_change_matters() {
 fn the_models_limits_are_no_stall() {
     let full = game("", 3, &format!("T1 S12 {}", "W1 ".repeat(16)));
     let cluster = Cluster::new(3).after(&Rules::raft(), &full.moves);
-    assert_eq!(recover(&cluster, &Rules::raft(), 0, &mut Vec::new()), Outcome::ReachedLimit);
+    assert_eq!(recover(&cluster, &Rules::raft(), 0, &mut Vec::new()), RecoveryOutcome::ReachedLimit);
 
     let found = search_for_stalls("timeout.term = currentTerm * 100 + 1");
     assert_eq!(found.verdict, Verdict::NothingFound);

@@ -5,7 +5,7 @@ use crate::service::answer::Access;
 use crate::service::bodies::{go_text, has_text, leaves, text_of};
 use crate::service::diagnosis::Blame;
 use crate::service::key::KeyTrace;
-use crate::service::log::{Outcome, Rpc};
+use crate::service::log::{ReplyOutcome, Rpc};
 use crate::service::names;
 use crate::service::story::Mistake;
 
@@ -90,7 +90,7 @@ pub(super) fn rejected_but_applied<'a>(trace: &KeyTrace<'a>) -> Option<Mistake<'
         let is_read = trace.accesses.iter().any(|one| one.read() == put.op.value);
         let is_applied = trace.is_distinct(put) && (effect.is_some() || is_read);
         // Without Raft there is no store to watch, but the reply that got lost says enough.
-        let lost_success = earlier.iter().find(|rpc| rpc.outcome() == Outcome::Success);
+        let lost_success = earlier.iter().find(|rpc| rpc.outcome() == ReplyOutcome::Success);
         let mut indexes = earlier.iter().filter_map(|rpc| Some(rpc.proposal.as_ref()?.index));
         let is_last_one = effect.is_some()
             && attempts.last()?.proposal.as_ref().map(|one| one.index) == effect

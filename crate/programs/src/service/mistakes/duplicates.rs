@@ -13,7 +13,7 @@ use crate::service::diagnosis::{Blame, Diagnosis};
 use crate::service::identity;
 use crate::service::identity::ChangedField;
 use crate::service::key::{Change, KeyTrace};
-use crate::service::log::{Outcome, Rpc, Server};
+use crate::service::log::{ReplyOutcome, Rpc, Server};
 use crate::service::story::Mistake;
 
 use super::undone_writes::restored_since;
@@ -129,7 +129,7 @@ fn version_made_twice<'a>(trace: &KeyTrace<'a>, answering: Answering<'_>) -> Opt
 fn is_accepted_again(trace: &KeyTrace<'_>, put: Access<'_>, server: &Server) -> bool {
     let first_index = trace.index_of(put, server.group);
     let is_accepted = |rpc: &&Rpc| {
-        rpc.outcome() == Outcome::Success && rpc.proposal.as_ref().map(|one| one.index) > first_index
+        rpc.outcome() == ReplyOutcome::Success && rpc.proposal.as_ref().map(|one| one.index) > first_index
     };
     let clears_it = |get: &Access<'_>| {
         let is_between =

@@ -1,6 +1,6 @@
 //! What each operation requires of its key's value, and how it changes it.
 
-use super::history::{Call, Operation, Outcome};
+use super::history::{Call, Operation, OperationOutcome};
 use super::values::{Piece, Value, Values};
 
 /// How a key behaves.
@@ -32,11 +32,11 @@ impl Transition {
     /// The effect of an operation. `None` if nobody can see it, or if the operation certainly had none.
     pub(super) fn of(operation: &Operation, values: &mut Values) -> Option<Self> {
         match (&operation.call, &operation.outcome) {
-            (Call::Get, Outcome::Ok(result)) => Some(Self::Is(values.value(result.as_ref()))),
-            (Call::CompareAndSet { expected, .. }, Outcome::Fail) => {
+            (Call::Get, OperationOutcome::Ok(result)) => Some(Self::Is(values.value(result.as_ref()))),
+            (Call::CompareAndSet { expected, .. }, OperationOutcome::Fail) => {
                 Some(Self::IsNot(values.value(expected.as_ref())))
             }
-            (Call::Get, _) | (_, Outcome::Fail) => None,
+            (Call::Get, _) | (_, OperationOutcome::Fail) => None,
             (Call::Put(value), _) => Some(Self::Set(values.value(Some(value)))),
             (Call::Delete, _) => Some(Self::Set(values.value(None))),
             (Call::CompareAndSet { expected, value }, _) => {

@@ -5,7 +5,7 @@ use crate::kv::Text;
 use crate::raft::Micros;
 
 use super::BUDGET;
-use super::history::{Call, History, Operation, Outcome};
+use super::history::{Call, History, Operation, OperationOutcome};
 use super::initial::Initial;
 use super::model::Model;
 
@@ -130,7 +130,7 @@ fn operation(cursor: JsonCursor<'_>) -> Result<Operation, BadInput> {
         if at < invoked { Err(cursor.refused("a time that is not before \"invoked\"")) } else { Ok(at) }
     })?;
     let outcome = outcome(&mut object, &call)?;
-    if returned.is_none() && outcome != Outcome::Unknown {
+    if returned.is_none() && outcome != OperationOutcome::Unknown {
         let message = "\"returned\" is null: the outcome must then be \"unknown\"";
         return Err(cursor.error(message.into()));
     }
@@ -153,15 +153,15 @@ fn call(object: &mut Object<'_>) -> Result<Call, BadInput> {
     })
 }
 
-fn outcome(object: &mut Object<'_>, call: &Call) -> Result<Outcome, BadInput> {
+fn outcome(object: &mut Object<'_>, call: &Call) -> Result<OperationOutcome, BadInput> {
     let outcome = object.need("outcome")?;
     // Other operations may have a result, too. It is ignored.
     object.get("result");
     Ok(match outcome.word() {
-        Some("ok") if *call == Call::Get => Outcome::Ok(or_null(object.need("result")?, text)?),
-        Some("ok") => Outcome::Ok(None),
-        Some("fail") => Outcome::Fail,
-        Some("unknown") => Outcome::Unknown,
+        Some("ok") if *call == Call::Get => OperationOutcome::Ok(or_null(object.need("result")?, text)?),
+        Some("ok") => OperationOutcome::Ok(None),
+        Some("fail") => OperationOutcome::Fail,
+        Some("unknown") => OperationOutcome::Unknown,
         _ => return Err(outcome.refused("ok, fail or unknown")),
     })
 }
@@ -199,9 +199,12 @@ mod tests {
              "outcome": "unknown"}]}"#;
         let history = read_history(text).expect("it reads");
         let [get, swap, append] = &history.operations[..] else { panic!("{history:?}") };
-        assert_eq!((&get.call, &get.outcome), (&Call::Get, &Outcome::Ok(None)));
+        assert_eq!((&get.call, &get.outcome), (&Call::Get, &OperationOutcome::Ok(None)));
         let call = Call::CompareAndSet { expected: None, value: "1".into() };
-        assert_eq!((&swap.call, &swap.outcome, swap.returned), (&call, &Outcome::Fail, Some(Micros(4))));
+        assert_eq!(
+            (&swap.call, &swap.outcome, swap.returned),
+            (&call, &OperationOutcome::Fail, Some(Micros(4)))
+        );
         assert_eq!((&append.call, append.returned), (&Call::Append("2".into()), None));
     }
 

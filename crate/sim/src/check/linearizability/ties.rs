@@ -125,7 +125,7 @@ fn client_with_order<'a>(events: &[Event<'a>]) -> Option<&'a Text> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::history::{Call, Outcome};
+    use super::super::history::{Call, OperationOutcome};
     use super::super::{Case, HistoryVerdict, Lack};
     use super::*;
 
@@ -140,14 +140,14 @@ mod tests {
             call,
             invoked,
             returned,
-            outcome: Outcome::Ok(None),
+            outcome: OperationOutcome::Ok(None),
         }
     }
 
     fn get(client: &str, invoked: u64, returned: u64, result: Option<&str>) -> Operation {
         Operation {
             call: Call::Get,
-            outcome: Outcome::Ok(result.map(Text::from)),
+            outcome: OperationOutcome::Ok(result.map(Text::from)),
             ..put(client, invoked, returned)
         }
     }
@@ -194,7 +194,7 @@ mod tests {
             let mut rest = left.to_vec();
             let next = rest.remove(nth);
             let is_put = next.call != Call::Get;
-            let is_explained = is_put || next.outcome == Outcome::Ok(is_set.then(|| "1".into()));
+            let is_explained = is_put || next.outcome == OperationOutcome::Ok(is_set.then(|| "1".into()));
 
             is_explained
                 && !rest.iter().any(|other| precedes(other, next))

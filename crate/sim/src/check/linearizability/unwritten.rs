@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::kv::Text;
 use crate::raft::Micros;
 
-use super::history::{Call, History, Outcome};
+use super::history::{Call, History, OperationOutcome};
 use super::timeline::Task;
 use super::values::START;
 
@@ -20,7 +20,7 @@ pub(super) fn unwritten(tasks: &[Task], answers: usize, history: &History) -> Op
     let value_found = |task: &Task| {
         let operation = &history.operations[task.operation];
         let value = match (&operation.call, &operation.outcome) {
-            (Call::Get, Outcome::Ok(result)) => result.as_deref(),
+            (Call::Get, OperationOutcome::Ok(result)) => result.as_deref(),
             (Call::CompareAndSet { expected, .. }, _) => expected.as_deref(),
             _ => None,
         }?;

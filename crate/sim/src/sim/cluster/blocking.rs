@@ -4,7 +4,7 @@
 
 use crate::raft::{Micros, NodeId};
 use crate::scenario::{Address, MessageId, OperatorRequest};
-use crate::sim::network::envelope::{Envelope, Outcome};
+use crate::sim::network::envelope::{Envelope, MessageOutcome};
 use crate::sim::network::transport::Slot;
 use crate::sim::replica::backlog::Backlog;
 use crate::trace::record::RecordKind;
@@ -22,7 +22,7 @@ impl Cluster {
         let replica = &self.replicas[to.index()];
         let is_busy = replica.is_blocked(now, &self.replica_config) || !replica.backlog.unread.is_empty();
 
-        (is_busy && self.outcome(envelope) == Outcome::Delivered).then_some((to, envelope.id))
+        (is_busy && self.outcome(envelope) == MessageOutcome::Delivered).then_some((to, envelope.id))
     }
 
     /// Puts an arriving message into its receiver's backlog, if the receiver is busy. Returns whether it did.
@@ -30,7 +30,7 @@ impl Cluster {
     pub(super) fn queue_if_busy(&mut self, slot: Slot) -> bool {
         let Some((to, message)) = self.busy_receiver(slot, self.now) else { return false };
 
-        self.transport.hash.mix(message.0 << 3 | Outcome::Delivered as u64);
+        self.transport.hash.mix(message.0 << 3 | MessageOutcome::Delivered as u64);
         self.replicas[to.index()].backlog.unread.push_back((message, slot));
         true
     }

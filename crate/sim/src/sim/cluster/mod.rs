@@ -31,7 +31,7 @@ use crate::sim::cluster::injector::Injector;
 use crate::sim::cluster::lost_entries::IgnoredRejections;
 use crate::sim::cluster::notice::Notice;
 use crate::sim::cluster::setup::Changes;
-use crate::sim::network::envelope::{Body, Ended, Envelope, Outcome};
+use crate::sim::network::envelope::{Body, Ended, Envelope, MessageOutcome};
 use crate::sim::network::past_messages::PastMessages;
 use crate::sim::network::transport::{Slot, Transport};
 use crate::trace::record::{Record, RecordKind};
@@ -209,7 +209,7 @@ impl Cluster {
         let envelope = self.transport.envelope(slot)?;
         let outcome = self.outcome(envelope);
         self.transport.hash.mix(envelope.id.0 << 3 | outcome as u64);
-        if outcome == Outcome::Delivered {
+        if outcome == MessageOutcome::Delivered {
             self.read_message(slot);
             return None;
         }
@@ -249,17 +249,21 @@ impl Cluster {
     /// Whether a message reaches its receiver. Cuts and crashes are checked on arrival, so they also stop messages that
     /// are already in flight.
     #[inline]
-    pub(super) fn outcome(&self, envelope: &Envelope) -> Outcome {
+    pub(super) fn outcome(&self, envelope: &Envelope) -> MessageOutcome {
         if let Some(drop_reason) = envelope.doom {
             return drop_reason;
         }
 
         if self.transport.network.blocks(envelope.from, envelope.to) {
-            return Outcome::Cut;
+            return MessageOutcome::Cut;
         }
 
-        let Address::Replica(to) = envelope.to else { return Outcome::Delivered };
-        if self.replicas[to.index()].node().is_none() { Outcome::Down } else { Outcome::Delivered }
+        let Address::Replica(to) = envelope.to else { return MessageOutcome::Delivered };
+        if self.replicas[to.index()].node().is_none() {
+            MessageOutcome::Down
+        } else {
+            MessageOutcome::Delivered
+        }
     }
 
     #[inline(always)]
@@ -462,7 +466,7 @@ impl Cluster {
     }
 
     /// Records that a message ended without being read.
-    pub(super) fn record_end(&mut self, envelope: &Envelope, how: Outcome) {
+    pub(super) fn record_end(&mut self, envelope: &Envelope, how: MessageOutcome) {
         self.past_messages.record(envelope, self.now);
 
         let kind = RecordKind::Ended { to: envelope.to, kind: envelope.body.kind(), how };

@@ -3,7 +3,7 @@
 use crate::grader::FaultTarget;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Action, Cs3700Event, Handling, Link, MessageId};
-use crate::sim::network::envelope::Outcome;
+use crate::sim::network::envelope::MessageOutcome;
 use crate::sim::network::transport::Slot;
 use crate::sim::replica::Replica;
 use crate::trace::record::{Handled, Record, RecordKind};
@@ -189,8 +189,8 @@ impl Cluster {
     /// The user drops a message in flight.
     pub fn drop_message(&mut self, slot: Slot) {
         if let Some(envelope) = self.transport.take(slot) {
-            self.transport.hash.mix(envelope.id.0 << 3 | Outcome::Dropped as u64);
-            self.record_end(&envelope, Outcome::Dropped);
+            self.transport.hash.mix(envelope.id.0 << 3 | MessageOutcome::Dropped as u64);
+            self.record_end(&envelope, MessageOutcome::Dropped);
         }
     }
 

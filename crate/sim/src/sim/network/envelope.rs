@@ -28,7 +28,7 @@ pub struct Envelope {
     /// When it would arrive.
     pub arrives: Micros,
     /// Why it will not arrive, if the network decided on sending that it gets lost or hits a cut.
-    pub doom: Option<Outcome>,
+    pub doom: Option<MessageOutcome>,
     /// How many records of the same event precede it. A journal needs this to put both in one order.
     pub told: u32,
     /// Whether it is a copy of another message.
@@ -82,7 +82,7 @@ pub enum Reply {
 /// How a message ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Outcome {
+pub enum MessageOutcome {
     /// It reached its receiver.
     Delivered = 0,
     /// The network lost it.
@@ -101,7 +101,7 @@ pub struct Ended {
     /// The message.
     pub envelope: Envelope,
     /// How it ended.
-    pub how: Outcome,
+    pub how: MessageOutcome,
 }
 
 /// The kind of a message, as shown on the stage.

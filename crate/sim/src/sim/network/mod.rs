@@ -12,7 +12,7 @@ use oorandom::Rand32;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::layout::Route;
 use crate::scenario::{Action, Address, Link, MAX_CLIENTS, NetworkSettings};
-use crate::sim::network::envelope::Outcome;
+use crate::sim::network::envelope::MessageOutcome;
 use crate::sim::network::routes::Routes;
 
 /// Decides what happens to each message when it is sent. All randomness comes from the seed.
@@ -39,7 +39,7 @@ pub struct Delivery {
     /// When the queue handles it: on arrival, or when it ends on the way.
     pub due: Micros,
     /// How it ends on the way, if it does.
-    pub doom: Option<Outcome>,
+    pub doom: Option<MessageOutcome>,
 }
 
 impl Network {
@@ -113,13 +113,13 @@ impl Network {
         // A message that does not arrive still travels part of the way, so that the page can show where it ends.
         let after_percent = |percent: u64| Micros(now.0 + latency.0 * percent / 100);
         if self.blocks(from, to) {
-            return Delivery { arrives, due: after_percent(50), doom: Some(Outcome::Cut) };
+            return Delivery { arrives, due: after_percent(50), doom: Some(MessageOutcome::Cut) };
         }
         if let (Address::Replica(_), Address::Replica(_)) = (from, to)
             && self.chance(route.loss.unwrap_or(self.settings.loss))
         {
             let percent = u64::from(self.random.rand_range(25..80));
-            return Delivery { arrives, due: after_percent(percent), doom: Some(Outcome::Lost) };
+            return Delivery { arrives, due: after_percent(percent), doom: Some(MessageOutcome::Lost) };
         }
 
         Delivery { arrives, due: arrives, doom: None }
@@ -264,7 +264,7 @@ mod tests {
     fn the_given_share_of_messages_is_lost_on_the_way() {
         let mut network = network(0.25, 0.0);
         let deliveries: Vec<Delivery> = (0..10_000).map(|_| network.delivery(Micros(0), A, B)).collect();
-        let lost = deliveries.iter().filter(|delivery| delivery.doom == Some(Outcome::Lost)).count();
+        let lost = deliveries.iter().filter(|delivery| delivery.doom == Some(MessageOutcome::Lost)).count();
         assert!((2_300..2_700).contains(&lost), "{lost} of 10,000 lost");
         assert!(deliveries.iter().all(|delivery| if delivery.doom.is_some() {
             delivery.due < delivery.arrives
@@ -294,7 +294,7 @@ mod tests {
     fn a_cut_is_directed_and_heals() {
         let mut network = network(0.0, 0.0);
         network.set_cut((NodeId(0), NodeId(1)), true);
-        assert_eq!(network.delivery(Micros(0), A, B).doom, Some(Outcome::Cut));
+        assert_eq!(network.delivery(Micros(0), A, B).doom, Some(MessageOutcome::Cut));
         assert_eq!(network.delivery(Micros(0), B, A).doom, None);
         network.set_cut((NodeId(0), NodeId(1)), false);
         assert_eq!(network.delivery(Micros(0), A, B).doom, None);

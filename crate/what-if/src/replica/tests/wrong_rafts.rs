@@ -3,7 +3,7 @@
 //! A mark needs a right answer for every branch of the chapter, which `web/tests/unit/lessons/replica.test.ts` checks over 100
 //! cases. So each wrong Raft must fail one of those branches with every seed. To try another, add a row to a table.
 
-use super::super::answer::Outcome;
+use super::super::answer::AnswerOutcome;
 use super::super::case::Kind::{AppendEntries, AppendReply, RequestVote, VoteReply};
 use super::branches::BRANCHES;
 use super::*;
@@ -105,7 +105,7 @@ const CHANGED_LINES: &[(u8, &str)] = &[
 ];
 
 /// Turns Raft's outcome into the wrong Raft's.
-type Mistake = fn(&Case, &mut Outcome);
+type Mistake = fn(&Case, &mut AnswerOutcome);
 
 /// The wrong Rafts that no line can express: the chapter, the message that they misread, and how.
 const MISTAKES: &[(u8, Kind, &str, Mistake)] = &[
@@ -232,13 +232,13 @@ fn wins_with_one_more(case: &Case) -> bool {
     case.rpc.arriving_term() == case.own().term && 2 * (case.own().votes() as usize + 1) > case.cluster.size
 }
 
-fn keeps_term_when_refusing(case: &Case, hers: &mut Outcome) {
+fn keeps_term_when_refusing(case: &Case, hers: &mut AnswerOutcome) {
     if hers.reply == Some(false) {
         hers.term = case.own().term;
     }
 }
 
-fn is_always_caught(chapter: u8, outcome_in: impl Fn(&Case) -> Outcome) -> bool {
+fn is_always_caught(chapter: u8, outcome_in: impl Fn(&Case) -> AnswerOutcome) -> bool {
     let raft = Rules::raft();
     let is_wrong = |case: &Case| !Comparison::new(&raft, case, outcome_in(case)).verdict().is_right;
     BRANCHES.iter().any(|(branch, cases)| branch.idea().chapter() == chapter && cases.iter().all(is_wrong))

@@ -10,7 +10,7 @@ use crate::protocols::cs3700::transcript::{Input, MessageRecord};
 use crate::raft::{Micros, NodeId};
 use crate::report::words::{counted, list, seconds};
 
-use super::outcome::{MIN_REQUESTS, Outcome, PATIENCE, elects, serves};
+use super::outcome::{MIN_REQUESTS, MilestoneOutcome, PATIENCE, elects, serves};
 
 /// When the clients start, the fault strikes, and the partition ends.
 pub const START: Micros = Micros(5_000_000);
@@ -46,21 +46,21 @@ pub fn spared_leader(view: &View<'_>) -> Option<NodeId> {
 }
 
 /// Tells a problem's reader what has happened before it.
-fn in_context(outcome: Outcome, sentence: &str) -> Outcome {
+fn in_context(outcome: MilestoneOutcome, sentence: &str) -> MilestoneOutcome {
     match outcome {
-        Outcome::Failed(problem) => Outcome::Failed(problem.after(sentence)),
-        Outcome::Overdue(problem) => Outcome::Overdue(problem.after(sentence)),
-        Outcome::Warning(problem, note) => Outcome::Warning(problem.after(sentence), note),
+        MilestoneOutcome::Failed(problem) => MilestoneOutcome::Failed(problem.after(sentence)),
+        MilestoneOutcome::Overdue(problem) => MilestoneOutcome::Overdue(problem.after(sentence)),
+        MilestoneOutcome::Warning(problem, note) => MilestoneOutcome::Warning(problem.after(sentence), note),
         other => other,
     }
 }
 
-fn after_crash(view: &View<'_>, judge: fn(&View<'_>, Micros) -> Outcome) -> Outcome {
-    let Some((at, leader)) = leader_crash(view) else { return Outcome::Unknown(NO_CRASH) };
+fn after_crash(view: &View<'_>, judge: fn(&View<'_>, Micros) -> MilestoneOutcome) -> MilestoneOutcome {
+    let Some((at, leader)) = leader_crash(view) else { return MilestoneOutcome::Unknown(NO_CRASH) };
     in_context(judge(view, at), &format!("The leader, {}, crashes at {}.", view.name(leader), seconds(at)))
 }
 
-pub fn elects_again(view: &View<'_>) -> Outcome {
+pub fn elects_again(view: &View<'_>) -> MilestoneOutcome {
     after_crash(view, elects)
 }
 
@@ -70,10 +70,10 @@ pub fn has_new_leader_before(view: &View<'_>, time: Micros) -> bool {
     view.peer_messages(crash).any(|one| one.is_claim && one.from != old && one.at < time)
 }
 
-pub fn keeps_data(view: &View<'_>) -> Outcome {
+pub fn keeps_data(view: &View<'_>) -> MilestoneOutcome {
     after_crash(view, |view, crash| {
         if let Some(problem) = requests::wrong_value(view, &view.operations(&|one| one.invoked >= crash)) {
-            return Outcome::Failed(problem);
+            return MilestoneOutcome::Failed(problem);
         }
 
         // Requests may get lost until there is a new leader.
@@ -89,16 +89,18 @@ pub fn keeps_data(view: &View<'_>) -> Outcome {
     })
 }
 
-pub fn repairs_log(view: &View<'_>) -> Outcome {
+pub fn repairs_log(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.invoked >= SETTLED && one.request.value.is_some());
     let gets = view.operations(&|one| one.invoked >= SETTLED && one.request.value.is_none());
     let outcome =
         match requests::wrong_value(view, &gets) {
-            Some(problem) => Outcome::Failed(problem),
+            Some(problem) => MilestoneOutcome::Failed(problem),
             None => serves(view, &puts, "later puts")
                 .and_then(|| serves(view, &gets, "later gets"))
                 .and_then(|| match all_catch_up(view) {
-                    Outcome::Overdue(problem) if view.run.is_over => Outcome::Warning(problem, STAYS_BEHIND),
+                    MilestoneOutcome::Overdue(problem) if view.run.is_over => {
+                        MilestoneOutcome::Warning(problem, STAYS_BEHIND)
+                    }
                     other => other,
                 }),
         };
@@ -111,21 +113,26 @@ pub fn repairs_log(view: &View<'_>) -> Outcome {
                 &format!("A partition cuts off the leader, {name}, and one follower from 8 s to 12 s."),
             )
         }
-        None => in_context(outcome, "A partition cuts off two replicas from 8 s to 12 s.")
-            .and_then(|| Outcome::Unknown("the partition did not cut off a leader, so no logs conflicted")),
+        None => in_context(outcome, "A partition cuts off two replicas from 8 s to 12 s.").and_then(|| {
+            MilestoneOutcome::Unknown("the partition did not cut off a leader, so no logs conflicted")
+        }),
     }
 }
 
 /// A replica that has not caught up does no harm until it leads, so this run crashes leaders after the partition.
 /// It only looks for harm: a program may be too slow to serve clients between those crashes.
-pub fn keeps_missed_values(view: &View<'_>) -> Outcome {
+pub fn keeps_missed_values(view: &View<'_>) -> MilestoneOutcome {
     let reads_missed_value = |get: &Operation| {
         let earlier = view.history.puts(&get.request.key).filter(|put| put.returned_at() <= get.invoked);
         earlier.map(Operation::returned_at).max().is_some_and(|at| FOLLOWERS_CUT_OFF.contains(&at))
     };
     let gets = view.operations(&|one| one.request.value.is_none() && reads_missed_value(one));
     let Some(problem) = requests::wrong_value(view, &gets) else {
-        return if view.run.is_over { Outcome::Passed } else { Outcome::Unknown("the run has not ended") };
+        return if view.run.is_over {
+            MilestoneOutcome::Passed
+        } else {
+            MilestoneOutcome::Unknown("the run has not ended")
+        };
     };
 
     let cut_off = view.adapter.names.all().without(view.transcript.majority_side);
@@ -138,7 +145,7 @@ pub fn keeps_missed_values(view: &View<'_>) -> Outcome {
     for &(at, crashed) in view.transcript.crashes.iter().filter(|(at, _)| *at <= problem.at) {
         faults.push_str(&format!(" {} crashes at {}.", view.name(crashed), seconds(at)));
     }
-    Outcome::Failed(problem.after(&faults))
+    MilestoneOutcome::Failed(problem.after(&faults))
 }
 
 /// The values that were put and acknowledged in this time. A snapshot would leave out those that were overwritten.
@@ -149,7 +156,7 @@ fn lasting_values<'a>(view: &View<'a>, from: Micros, to: Micros) -> Vec<&'a str>
     puts.into_iter().filter_map(|put| view.operation(put).request.value.as_deref()).collect()
 }
 
-fn all_catch_up(view: &View<'_>) -> Outcome {
+fn all_catch_up(view: &View<'_>) -> MilestoneOutcome {
     let replicas = view.adapter.names.all();
     let had_by =
         |replica, value: &str, time| view.transcript.receipt(replica, value).is_some_and(|at| at < time);
@@ -157,17 +164,19 @@ fn all_catch_up(view: &View<'_>) -> Outcome {
     // A program may encode its entries, or send them to no more than a majority.
     let mut values = view.history.operations().iter().filter_map(|put| put.request.value.as_deref());
     if !values.any(|value| replicas.iter().all(|id| had_by(id, value, FAULT))) {
-        return Outcome::Unknown("no value was seen to reach all replicas, even before the partition");
+        return MilestoneOutcome::Unknown(
+            "no value was seen to reach all replicas, even before the partition",
+        );
     }
 
     let mut outcome =
-        Outcome::Unknown("no cut-off replica missed an acknowledged value that is still current");
+        MilestoneOutcome::Unknown("no cut-off replica missed an acknowledged value that is still current");
     for replica in replicas.without(view.transcript.majority_side).iter() {
         let mut missed = lasting_values(view, FAULT, HEAL);
         missed.retain(|value| !had_by(replica, value, HEAL));
         if !missed.is_empty() {
             outcome = catches_up(view, replica, &missed);
-            if !matches!(outcome, Outcome::Passed) {
+            if !matches!(outcome, MilestoneOutcome::Passed) {
                 break;
             }
         }
@@ -212,20 +221,20 @@ fn has_only_gap(view: &View<'_>, replica: NodeId, missed: &[&str]) -> bool {
     missed.first().is_some_and(has) && 2 * later.iter().filter(|value| has(value)).count() > later.len()
 }
 
-fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
+fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> MilestoneOutcome {
     let transcript = view.transcript;
     let received = missed.iter().filter(|value| transcript.receipt(replica, value).is_some()).count();
     let responses =
         Vec::from_iter(view.peer_messages(HEAL).filter(|one| one.from == replica && !one.is_of_election));
     let still_rejects = responses.iter().rev().take(MIN_REQUESTS).any(|one| one.refuses);
     if received == missed.len() && !still_rejects {
-        return Outcome::Passed;
+        return MilestoneOutcome::Passed;
     }
 
     if received == missed.len()
         && let Some(problem) = keeps_rejecting(view, replica, missed, &responses)
     {
-        return Outcome::Overdue(problem);
+        return MilestoneOutcome::Overdue(problem);
     }
 
     // A type of message that only appears now may be a snapshot that we cannot read.
@@ -237,7 +246,7 @@ fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
         _ => false,
     });
     if received == missed.len() || gets_new_type {
-        return Outcome::Unknown("the messages do not show that the cut-off replicas caught up");
+        return MilestoneOutcome::Unknown("the messages do not show that the cut-off replicas caught up");
     }
 
     let text = format!(
@@ -277,5 +286,5 @@ fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
             problem.lookups = view.handling(step);
         }
     }
-    Outcome::Overdue(problem)
+    MilestoneOutcome::Overdue(problem)
 }

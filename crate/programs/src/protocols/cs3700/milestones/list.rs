@@ -11,7 +11,7 @@ use crate::raft::Micros;
 use crate::report::words::seconds;
 
 use super::faults::{self, FAULT, FOLLOWERS_CUT_OFF, HEAL, START};
-use super::outcome::Outcome;
+use super::outcome::MilestoneOutcome;
 use super::steady;
 
 /// Within CS 3700's range, and slow enough that requests arrive one by one.
@@ -27,7 +27,7 @@ struct Milestone {
     /// Stored, and part of `--json`.
     id: &'static str,
     title: &'static str,
-    judge: fn(&View<'_>) -> Outcome,
+    judge: fn(&View<'_>) -> MilestoneOutcome,
 }
 
 pub struct MilestoneRun {
@@ -47,7 +47,7 @@ pub const RUNS: [MilestoneRun; 4] = [
         end: Micros(18_000_000),
         milestones: &[
             // An exit or an invalid message fails the first milestone of any run.
-            Milestone { id: "stays-up", title: "stays up and sends valid messages", judge: |_| Outcome::Passed },
+            Milestone { id: "stays-up", title: "stays up and sends valid messages", judge: |_| MilestoneOutcome::Passed },
             Milestone { id: "elects", title: "elects a leader", judge: steady::elects_leader },
             Milestone { id: "redirects", title: "sends clients to the leader", judge: steady::redirects },
             Milestone { id: "answers", title: "answers a put and a get", judge: steady::answers },
@@ -251,15 +251,15 @@ impl MilestoneRun {
 
             // A new leader that exits cannot show that it lasts, but its election has worked.
             if milestone.id == ELECTS_AGAIN
-                && !matches!(outcome, Outcome::Passed)
+                && !matches!(outcome, MilestoneOutcome::Passed)
                 && fatal.as_ref().is_some_and(|problem| faults::has_new_leader_before(view, problem.at))
             {
-                outcome = Outcome::Passed;
+                outcome = MilestoneOutcome::Passed;
                 verdict.stages[nth].note = Some("a new leader appeared before the error");
             }
 
             // After a fault, an exit or an invalid message counts against the first milestone that the program has not reached.
-            let is_reached = matches!(outcome, Outcome::Passed)
+            let is_reached = matches!(outcome, MilestoneOutcome::Passed)
                 && !self.events.is_empty()
                 && nth + 1 < self.milestones.len();
             if !is_reached && let Some(problem) = fatal.take() {
@@ -268,14 +268,22 @@ impl MilestoneRun {
                 }
 
                 let run = format!("In a run {}:", self.name);
-                outcome = Outcome::Failed(if self.events.is_empty() { problem } else { problem.after(&run) });
+                outcome = MilestoneOutcome::Failed(if self.events.is_empty() {
+                    problem
+                } else {
+                    problem.after(&run)
+                });
             }
 
             let stage = &mut verdict.stages[nth];
             match outcome {
-                Outcome::Passed => stage.status = StageStatus::Passed,
-                Outcome::Overdue(_) | Outcome::Unknown(_) if !view.run.is_over => return None,
-                Outcome::Overdue(_) | Outcome::Unknown(_) if is_cut_short && view.has_hit_message_limit() => {
+                MilestoneOutcome::Passed => stage.status = StageStatus::Passed,
+                MilestoneOutcome::Overdue(_) | MilestoneOutcome::Unknown(_) if !view.run.is_over => {
+                    return None;
+                }
+                MilestoneOutcome::Overdue(_) | MilestoneOutcome::Unknown(_)
+                    if is_cut_short && view.has_hit_message_limit() =>
+                {
                     let when = format!(
                         "The run ends at {}, at the grader's limit of messages.",
                         seconds(view.run.now)
@@ -285,20 +293,20 @@ impl MilestoneRun {
                     verdict.problem = Some(tiers::messages(view).after(&when));
                     break;
                 }
-                Outcome::Overdue(_) | Outcome::Unknown(_) if is_cut_short => {
+                MilestoneOutcome::Overdue(_) | MilestoneOutcome::Unknown(_) if is_cut_short => {
                     stage.status = StageStatus::Unknown;
                     stage.note = Some("the run ended early, after too much work");
                 }
-                Outcome::Warning(problem, note) => {
+                MilestoneOutcome::Warning(problem, note) => {
                     stage.status = StageStatus::Warning;
                     stage.note = Some(note);
                     verdict.warnings.push(problem);
                 }
-                Outcome::Unknown(why) => {
+                MilestoneOutcome::Unknown(why) => {
                     stage.status = StageStatus::Unknown;
                     stage.note = Some(why);
                 }
-                Outcome::Failed(problem) | Outcome::Overdue(problem) => {
+                MilestoneOutcome::Failed(problem) | MilestoneOutcome::Overdue(problem) => {
                     stage.status = StageStatus::Failed;
                     verdict.problem = Some(failures::with_thread_error(view, problem));
                     break;

@@ -18,7 +18,7 @@ const STABLE: Micros = Micros(2_000_000);
 /// So many leaders in a row that do not last outweigh an earlier one that did.
 const MANY_LEADERS: usize = 8;
 
-pub enum Outcome {
+pub enum MilestoneOutcome {
     Passed,
     Failed(Problem),
     /// A mistake that the CS 3700 grader accepts, with a few words for the milestone's row.
@@ -29,7 +29,7 @@ pub enum Outcome {
     Unknown(&'static str),
 }
 
-impl Outcome {
+impl MilestoneOutcome {
     /// Lets a judgment go on only if this part of it has passed.
     pub fn and_then(self, next: impl FnOnce() -> Self) -> Self {
         if matches!(self, Self::Passed) { next() } else { self }
@@ -37,11 +37,11 @@ impl Outcome {
 }
 
 /// Like CS 3700, this lets half of the operations go unanswered. `what` is their name in the plural.
-pub fn serves(view: &View<'_>, operations: &[usize], what: &str) -> Outcome {
+pub fn serves(view: &View<'_>, operations: &[usize], what: &str) -> MilestoneOutcome {
     let is_served = |number: &usize| view.operation(*number).returned.is_some();
     let served = operations.iter().copied().filter(is_served).count();
     if served >= MIN_REQUESTS && 2 * served >= operations.len() {
-        return Outcome::Passed;
+        return MilestoneOutcome::Passed;
     }
 
     let is_due = |number: &usize| view.operation(*number).invoked.after(PATIENCE) <= view.run.now;
@@ -52,13 +52,13 @@ pub fn serves(view: &View<'_>, operations: &[usize], what: &str) -> Outcome {
         && let Some(problem) = requests::unserved(view, &overdue)
     {
         let count = format!("{} of {} {what} get no \"ok\".", operations.len() - served, operations.len());
-        return Outcome::Overdue(problem.after(&count));
+        return MilestoneOutcome::Overdue(problem.after(&count));
     }
-    Outcome::Unknown("the run had too few such requests")
+    MilestoneOutcome::Unknown("the run had too few such requests")
 }
 
 /// Whether a replica leads at some time after `since`.
-pub fn elects(view: &View<'_>, since: Micros) -> Outcome {
+pub fn elects(view: &View<'_>, since: Micros) -> MilestoneOutcome {
     let leaders = view.leaders(since);
     let has_peer_messages =
         view.peer_messages(since).any(|one| view.is_up(one.from) && !one.arrivals.is_empty());
@@ -68,25 +68,27 @@ pub fn elects(view: &View<'_>, since: Micros) -> Outcome {
         let mut answers = view.transcript.attempts.iter().filter_map(|attempt| view.answer(attempt));
         let names_leader = answers.any(|one| one.at >= since && one.leader.is_some_and(|id| view.is_up(id)));
         if works || (names_leader && !has_peer_messages) {
-            return Outcome::Unknown("no replica names itself in the \"leader\" field");
+            return MilestoneOutcome::Unknown("no replica names itself in the \"leader\" field");
         }
-        return Outcome::Overdue(elections::no_leader(view, since).after("No replica acts as the leader."));
+        return MilestoneOutcome::Overdue(
+            elections::no_leader(view, since).after("No replica acts as the leader."),
+        );
     };
 
     let ends = Vec::from_iter(leaders.iter().skip(1).map(|next| next.at).chain([view.run.now]));
     let stable = leaders.iter().zip(ends).rposition(|(claim, end)| claim.at.after(STABLE) <= end);
     if stable.is_some() && !has_peer_messages {
-        return Outcome::Unknown("a replica leads, but without any message between replicas");
+        return MilestoneOutcome::Unknown("a replica leads, but without any message between replicas");
     }
 
     // A leader may only have lasted while the cluster was idle.
     let unstable = &leaders[stable.map_or(0, |nth| nth + 1)..];
     if works || (stable.is_some() && unstable.len() < MANY_LEADERS) {
-        return Outcome::Passed;
+        return MilestoneOutcome::Passed;
     }
 
     let [first, second, _, _, ..] = unstable[..] else {
-        return Outcome::Unknown("a leader appeared too late");
+        return MilestoneOutcome::Unknown("a leader appeared too late");
     };
     let text = format!(
         "No leader lasts for 2 s: from {} to {}, the replica that acts as the leader changes {} times.",
@@ -94,5 +96,5 @@ pub fn elects(view: &View<'_>, since: Micros) -> Outcome {
         seconds(last.at),
         unstable.len() - 1,
     );
-    Outcome::Overdue(elections::takeover(view, first, second).after(&text))
+    MilestoneOutcome::Overdue(elections::takeover(view, first, second).after(&text))
 }

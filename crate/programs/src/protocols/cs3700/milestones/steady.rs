@@ -9,24 +9,26 @@ use crate::protocols::cs3700::transcript::{Attempt, Input, MessageRecord, Purpos
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::words::{counted, seconds};
 
-use super::outcome::{MIN_REQUESTS, Outcome, PATIENCE, elects, serves};
+use super::outcome::{MIN_REQUESTS, MilestoneOutcome, PATIENCE, elects, serves};
 
 /// A follower has had time to learn who leads.
 const WELL_KNOWN: Micros = Micros(1_000_000);
 
-pub fn elects_leader(view: &View<'_>) -> Outcome {
+pub fn elects_leader(view: &View<'_>) -> MilestoneOutcome {
     match (elects(view, Micros::ZERO), elections::waits_for_clients(view)) {
-        (Outcome::Passed, Some(wait)) => Outcome::Warning(wait, "but only after a client's request"),
-        (Outcome::Overdue(mut problem), Some(wait)) => {
+        (MilestoneOutcome::Passed, Some(wait)) => {
+            MilestoneOutcome::Warning(wait, "but only after a client's request")
+        }
+        (MilestoneOutcome::Overdue(mut problem), Some(wait)) => {
             problem.details.push(wait);
-            Outcome::Overdue(problem)
+            MilestoneOutcome::Overdue(problem)
         }
         (outcome, _) => outcome,
     }
 }
 
 /// A follower may name the leader in any answer, or pass the request on.
-pub fn redirects(view: &View<'_>) -> Outcome {
+pub fn redirects(view: &View<'_>) -> MilestoneOutcome {
     let steps = &view.transcript.steps;
     let leaders = view.leaders(Micros::ZERO);
     let mut helped = 0;
@@ -52,7 +54,7 @@ pub fn redirects(view: &View<'_>) -> Outcome {
     }
 
     if helped > ignored.len() {
-        return Outcome::Passed;
+        return MilestoneOutcome::Passed;
     }
 
     let may_forward_later =
@@ -62,7 +64,7 @@ pub fn redirects(view: &View<'_>) -> Outcome {
         && ignored.len() >= MIN_REQUESTS
         && let Some(problem) = requests::unanswered(view, &ignored)
     {
-        return Outcome::Overdue(
+        return MilestoneOutcome::Overdue(
             problem.after("Followers leave requests unanswered instead of redirecting them."),
         );
     }
@@ -74,9 +76,9 @@ pub fn redirects(view: &View<'_>) -> Outcome {
         && let Some(problem) =
             unhelpful.iter().find_map(|(answer, claim)| names_no_leader(view, answer, claim))
     {
-        return Outcome::Warning(problem, "followers name no leader, so clients have to guess");
+        return MilestoneOutcome::Warning(problem, "followers name no leader, so clients have to guess");
     }
-    Outcome::Unknown("too few followers named the leader to a client")
+    MilestoneOutcome::Unknown("too few followers named the leader to a client")
 }
 
 /// Explains a follower's answer without a leader. None unless it has heard from the sender of `claim` before.
@@ -106,20 +108,20 @@ fn names_no_leader(view: &View<'_>, answer: &MessageRecord, claim: &MessageRecor
     Some(Problem::new(answer.at, text).marking(view.handling(heard)).marking(view.sender(answer)))
 }
 
-pub fn answers(view: &View<'_>) -> Outcome {
+pub fn answers(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) == 0);
     let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) == 1);
     if let Some(problem) = requests::wrong_value(view, &gets) {
-        return Outcome::Failed(problem);
+        return MilestoneOutcome::Failed(problem);
     }
     serves(view, &puts, "puts of a new key").and_then(|| serves(view, &gets, "gets"))
 }
 
-pub fn overwrites(view: &View<'_>) -> Outcome {
+pub fn overwrites(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) > 0);
     let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) > 1);
     if let Some(problem) = requests::wrong_value(view, &gets) {
-        return Outcome::Failed(problem);
+        return MilestoneOutcome::Failed(problem);
     }
     serves(view, &puts, "puts of an existing key")
         .and_then(|| serves(view, &gets, "gets of an overwritten key"))
@@ -127,7 +129,7 @@ pub fn overwrites(view: &View<'_>) -> Outcome {
 
 /// CS 3700 tells students to commit on a majority, but its grader cannot see an early `ok`. So only a program that
 /// does not replicate at all fails.
-pub fn replicates(view: &View<'_>) -> Outcome {
+pub fn replicates(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && one.returned.is_some());
     for &put in &puts {
         // A client repeats a value while its put is open, and a replica may recognize that.
@@ -152,16 +154,22 @@ pub fn replicates(view: &View<'_>) -> Outcome {
             );
             let problem = Problem::new(answer.at, text).marking(view.sender(answer));
             if may_send_values(view) {
-                return Outcome::Warning(
+                return MilestoneOutcome::Warning(
                     problem,
                     "it answers too early, but the course's grader accepts that",
                 );
             }
-            return Outcome::Overdue(problem.after("No message carries a put's value to another replica."));
+            return MilestoneOutcome::Overdue(
+                problem.after("No message carries a put's value to another replica."),
+            );
         }
     }
 
-    if puts.len() >= MIN_REQUESTS { Outcome::Passed } else { Outcome::Unknown("too few puts were answered") }
+    if puts.len() >= MIN_REQUESTS {
+        MilestoneOutcome::Passed
+    } else {
+        MilestoneOutcome::Unknown("too few puts were answered")
+    }
 }
 
 /// An encoded value cannot be recognized, but it needs a field with room for it. It also needs a longer message, or a
