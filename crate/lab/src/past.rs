@@ -18,7 +18,7 @@ const TELLING_RESETS: usize = 8;
 
 /// One of a run's calls.
 #[derive(Clone, Copy)]
-pub(crate) struct Moment {
+pub(crate) struct CallMoment {
     pub nth: usize,
     /// In µs.
     pub at: u64,
@@ -73,14 +73,14 @@ pub(crate) struct Past {
     /// `applied` before this call.
     pub applied_before: usize,
     /// Since when a committed put has been waiting, and how many calls it has had since.
-    pub unapplied: Option<(Moment, usize)>,
+    pub unapplied: Option<(CallMoment, usize)>,
 
     /// What was on its disk before this call.
     pub saved: Saved,
     /// The timer that was running before this call.
     pub timer: Option<Timer>,
     /// The last call that had to reset the election timer, if no call has set the timer since.
-    pub missed_reset: Option<(Moment, Reset)>,
+    pub missed_reset: Option<(CallMoment, Reset)>,
     /// Whether it has ever timed out, as a follower or candidate, without starting an election.
     pub has_ticked: bool,
     /// How many of the leader's AppendEntries it has accepted, and for how many it has set an election timeout.
@@ -146,7 +146,7 @@ impl Past {
             _ => {}
         }
         self.follow_requests(call);
-        self.follow_store(Moment { nth, at: call.at }, call);
+        self.follow_store(CallMoment { nth, at: call.at }, call);
     }
 
     fn follow_requests(&mut self, call: &Call) {
@@ -162,7 +162,7 @@ impl Past {
         }
     }
 
-    fn follow_store(&mut self, now: Moment, call: &Call) {
+    fn follow_store(&mut self, now: CallMoment, call: &Call) {
         let Some(applied) = self.applied else { return };
         self.applied_before = applied;
         self.committed = self.committed.max(call.after.commit_index);
@@ -186,7 +186,7 @@ impl Past {
         if call.timer_set().is_some() {
             self.missed_reset = None;
         } else if let Some(reset) = Reset::due_in(call) {
-            self.missed_reset = Some((Moment { nth, at: call.at }, reset));
+            self.missed_reset = Some((CallMoment { nth, at: call.at }, reset));
         }
 
         let is_timeout = matches!(call.input, Input::Timeout);

@@ -1,6 +1,6 @@
 //! The form of a rule in `rules.rs`, and the titles that only those rules have.
 
-use crate::past::{Moment, Past};
+use crate::past::{CallMoment, Past};
 use crate::process::Call;
 
 pub(crate) type Rule = fn(&Call, &Past) -> Verdict;
@@ -11,7 +11,7 @@ pub(crate) struct Broken {
     /// Continues from the replica's name.
     pub text: String,
     /// The call that made the mistake, if only this later one has proved it.
-    pub earlier: Option<Moment>,
+    pub earlier: Option<CallMoment>,
     /// Whether code that is not written yet would break the rule too.
     pub is_omission: bool,
 }
@@ -21,7 +21,7 @@ impl Broken {
         Err(Self { title, text, earlier: None, is_omission: false })
     }
 
-    pub(crate) fn in_call(self, earlier: Moment) -> Self {
+    pub(crate) fn in_call(self, earlier: CallMoment) -> Self {
         Self { earlier: Some(earlier), ..self }
     }
 

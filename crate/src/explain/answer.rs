@@ -72,12 +72,12 @@ pub struct Reason {
     /// The deciding rule, if there is one.
     pub rule: Option<Rule>,
     /// The moments that led to it.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<RecordedMoment>,
 }
 
 /// A moment of the run, backed by a record of the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct RecordedMoment {
     /// When.
     pub at: Micros,
     /// The number of the record in the trace.
@@ -127,7 +127,7 @@ impl Reason {
         }
     }
 
-    pub(super) fn since(mut self, moments: impl IntoIterator<Item = Moment>) -> Self {
+    pub(super) fn since(mut self, moments: impl IntoIterator<Item = RecordedMoment>) -> Self {
         self.moments.extend(moments);
         self
     }

@@ -5,7 +5,7 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use playground_sim::json::{Json, to_json};
 use playground_sim::scenario::write_action;
 
-use crate::driver::{Driver, Moment};
+use crate::driver::{Driver, DriverMoment};
 use crate::errors::Refused;
 use crate::failed_calls::{Call, FailedCall};
 use crate::panics::{Panic, place_of};
@@ -40,7 +40,7 @@ pub(crate) fn of(driver: &Driver, panic: Option<&Panic>) -> Result<String, Refus
 
 /// `None` if the run is too long.
 fn fragment_of(driver: &Driver, panic: Option<&Panic>) -> Option<String> {
-    let Moment { now, processed, hash } = driver.moment();
+    let DriverMoment { now, processed, hash } = driver.moment();
     if driver.actions.borrow().len() > MAX_ACTIONS || processed > MAX_EVENTS {
         return None;
     }

@@ -22,7 +22,7 @@ pub const REQUEST_INTERVAL: Micros = Micros(50_000);
 /// The stages ignore puts of this key, which only keep a program's timers going.
 pub const STEADY_KEY: &str = "w";
 
-pub type Stage = fn(&mut Moment<'_>) -> bool;
+pub type Stage = fn(&mut StageMoment<'_>) -> bool;
 
 const CHOOSE_TARGETS: Stage = |run| run.choose_targets();
 
@@ -58,7 +58,7 @@ pub struct TargetedRun {
 }
 
 /// What a stage sees and does. Methods that act return true, so that they can be joined with `&&`.
-pub struct Moment<'a> {
+pub struct StageMoment<'a> {
     state: &'a mut TargetedRun,
     pub run: &'a Run,
     /// The messages since the last look.
@@ -66,7 +66,7 @@ pub struct Moment<'a> {
     actions: Vec<TimedAction>,
 }
 
-impl Deref for Moment<'_> {
+impl Deref for StageMoment<'_> {
     type Target = TargetedRun;
 
     fn deref(&self) -> &TargetedRun {
@@ -74,7 +74,7 @@ impl Deref for Moment<'_> {
     }
 }
 
-impl DerefMut for Moment<'_> {
+impl DerefMut for StageMoment<'_> {
     fn deref_mut(&mut self) -> &mut TargetedRun {
         self.state
     }
@@ -105,7 +105,7 @@ impl TargetedRun {
             let leads = run.adapter.leads(id, last, &run.observer).unwrap_or(since.is_some());
             *since = (leads && !run.observer.down.contains(id)).then(|| since.unwrap_or(run.now));
         }
-        let (stages, mut moment) = (self.stages, Moment { state: self, run, sent, actions: Vec::new() });
+        let (stages, mut moment) = (self.stages, StageMoment { state: self, run, sent, actions: Vec::new() });
         loop {
             let stage = moment.stage.map_or(Some(&CHOOSE_TARGETS), |nth| stages.get(nth));
             let Some(stage) = stage.filter(|_| run.now < moment.deadline) else {
@@ -130,7 +130,7 @@ impl TargetedRun {
     }
 }
 
-impl Moment<'_> {
+impl StageMoment<'_> {
     fn all(&self) -> NodeSet {
         self.run.observer.names.all()
     }

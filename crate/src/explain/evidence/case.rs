@@ -4,7 +4,7 @@ use playground_sim::words::list;
 use std::ops::Range;
 
 use crate::check::Checker;
-use crate::explain::answer::{Moment, Reason};
+use crate::explain::answer::{Reason, RecordedMoment};
 use crate::explain::laws::deciding_rule;
 use crate::measure::Measurement;
 use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, Term, majority_of};
@@ -126,9 +126,9 @@ impl<'a> Case<'a> {
     }
 
     /// A moment by the number of its record.
-    pub(crate) fn moment(self, event: usize) -> Option<Moment> {
+    pub(crate) fn moment(self, event: usize) -> Option<RecordedMoment> {
         let record = self.trace.get(event)?;
-        Some(Moment { at: record.at, event, text: past::quote(&record, self.cluster) })
+        Some(RecordedMoment { at: record.at, event, text: past::quote(&record, self.cluster) })
     }
 
     /// The time of this record.
@@ -185,7 +185,7 @@ impl<'a> Case<'a> {
     }
 
     /// The moment of a cut. A partition into several groups has one for each group that it cuts off.
-    pub(crate) fn whole_cut(self, cut: usize) -> Vec<Moment> {
+    pub(crate) fn whole_cut(self, cut: usize) -> Vec<RecordedMoment> {
         let is_part = |number: &usize| {
             matches!(self.record_kind(*number), Some(RecordKind::CutOff { .. }))
                 && self.at(*number) == self.at(cut)

@@ -2,7 +2,7 @@
 //!
 //! A request that was retried can be in several places at once. The attempt that has come furthest counts.
 
-use crate::explain::answer::Moment;
+use crate::explain::answer::RecordedMoment;
 use crate::explain::evidence::case::{Case, names};
 use crate::explain::evidence::leadership::ends_leadership;
 use crate::explain::evidence::timing::{Timing, ms};
@@ -86,7 +86,7 @@ pub(super) enum RoundTrip {
 pub(super) struct Stay {
     pub place: Place,
     pub why: Remark,
-    pub moments: Vec<Moment>,
+    pub moments: Vec<RecordedMoment>,
     /// What led to an ordinary election: "S1 had crashed". How that election ended is known only later.
     pub before_election: Option<String>,
     pub has_split_vote: bool,
@@ -114,7 +114,7 @@ impl Stay {
         self
     }
 
-    fn since(mut self, moments: impl IntoIterator<Item = Moment>) -> Self {
+    fn since(mut self, moments: impl IntoIterator<Item = RecordedMoment>) -> Self {
         self.moments.extend(moments);
         self
     }
@@ -377,7 +377,7 @@ impl Scene<'_> {
     }
 
     /// What became of the last leader.
-    fn last_leader(&self) -> (End, Vec<Moment>) {
+    fn last_leader(&self) -> (End, Vec<RecordedMoment>) {
         let case = self.case;
         let won = case.last(|record| matches!(record.kind, RecordKind::Node(Event::BecameLeader { .. })));
         let Some((won, id)) = won.and_then(|won| Some((won, case.subject(won)?))) else {
@@ -624,12 +624,12 @@ impl Scene<'_> {
     }
 
     /// The crashes, freezes and cuts that are in force.
-    fn faults(&self) -> Vec<Moment> {
+    fn faults(&self) -> Vec<RecordedMoment> {
         let case = self.case;
         let members = self.diagnosis.links.configuration.members();
         let stop = |id| if case.is_up(id) { case.paused(id) } else { Some(case.down(id)) };
 
-        let mut moments: Vec<Moment> =
+        let mut moments: Vec<RecordedMoment> =
             members.iter().filter_map(stop).flat_map(|stop| stop.moments).collect();
         let cuts = members.links().filter(|&(from, to)| case.is_cut(from, to));
         let last_cut = cuts.filter_map(|(from, to)| case.cut_before(case.trace.len(), from, to)).max();

@@ -1,6 +1,6 @@
 //! Why is there no leader, or why this one?
 
-use crate::explain::answer::{Answer, Moment, Reason};
+use crate::explain::answer::{Answer, Reason, RecordedMoment};
 use crate::explain::evidence::case::{Case, event_of, names, needed, tally};
 use crate::explain::evidence::faults::Faults;
 use crate::explain::evidence::reach::{Links, protects_leaders};
@@ -149,7 +149,7 @@ fn steps_down(case: Case<'_>, leader: &Node, at: Micros) -> String {
 }
 
 /// The last crash, pause or cut that still keeps a voter from this replica.
-fn last_fault(case: Case<'_>, node: &Node) -> Vec<Moment> {
+fn last_fault(case: Case<'_>, node: &Node) -> Vec<RecordedMoment> {
     let mut faults = Vec::new();
     for voter in node.configuration().all_voters().iter().filter(|&voter| voter != node.id()) {
         faults.extend(if case.is_up(voter) { case.paused(voter) } else { Some(case.down(voter)) });

@@ -1,6 +1,6 @@
 //! How a replica served a request, and whether a get's value was stale.
 
-use crate::explain::answer::{Moment, Reason};
+use crate::explain::answer::{Reason, RecordedMoment};
 use crate::explain::evidence::case::{Case, event_of};
 use crate::explain::laws::Law;
 use crate::explain::words::request_text;
@@ -27,7 +27,7 @@ pub(super) fn reasons(
     case: Case<'_>,
     operation: &ClientOperation,
     (by, reply): (NodeId, &Reply),
-    arrival: Option<Moment>,
+    arrival: Option<RecordedMoment>,
 ) -> Vec<Reason> {
     let mut reasons =
         Vec::from_iter(effect::twice(case, operation).or_else(|| effect::reversed(case, operation)));

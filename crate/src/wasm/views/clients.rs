@@ -7,7 +7,7 @@ use crate::explain::words::{outcome_text, request_text};
 use crate::kv::Op;
 use crate::sim::{ClientId, ClientOperation};
 use crate::wasm::measurement::has_load;
-use crate::wasm::simulation::Moment;
+use crate::wasm::simulation::RunMoment;
 
 use super::outcome_name;
 use super::values::{MissedView, stale};
@@ -32,7 +32,7 @@ pub struct RequestRowView {
 }
 
 impl RequestRowView {
-    fn new(number: usize, operation: &ClientOperation, moment: &Moment) -> Self {
+    fn new(number: usize, operation: &ClientOperation, moment: &RunMoment) -> Self {
         let reply = operation.answer.as_ref().map(|(_, _, reply)| reply);
         let stale = reply.and_then(|reply| stale(operation, reply, moment));
 
@@ -63,12 +63,12 @@ pub struct ClientView {
 }
 
 impl ClientView {
-    pub(super) fn all(moment: &Moment) -> Vec<Self> {
+    pub(super) fn all(moment: &RunMoment) -> Vec<Self> {
         let count = moment.cluster.clients().count() as u8;
         (0..count).filter_map(|client| Self::new(ClientId(client), moment)).collect()
     }
 
-    fn new(client: ClientId, moment: &Moment) -> Option<Self> {
+    fn new(client: ClientId, moment: &RunMoment) -> Option<Self> {
         let current = current_row(client, moment)?;
 
         // Under load, rows would pass faster than anyone can read.
@@ -78,7 +78,7 @@ impl ClientView {
     }
 }
 
-fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
+fn current_row(client: ClientId, moment: &RunMoment) -> Option<RequestRowView> {
     let clients = moment.cluster.clients();
     let inbox = clients.inbox(client)?;
     let row = |index: usize| Some(RequestRowView::new(index, clients.history().get(index)?, moment));
@@ -97,7 +97,7 @@ fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
     row(inbox.last().max(inbox.open().last().copied()).max(given_up)?)
 }
 
-fn recent_rows(client: ClientId, moment: &Moment) -> Vec<RequestRowView> {
+fn recent_rows(client: ClientId, moment: &RunMoment) -> Vec<RequestRowView> {
     let history = moment.cluster.clients().history();
     let newest_first =
         (0..history.len()).rev().take(LOOK_BACK).filter_map(|index| Some((index, history.get(index)?)));

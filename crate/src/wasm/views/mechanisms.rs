@@ -11,7 +11,7 @@ use crate::kv::{Op, Text};
 use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role};
 use crate::sim::{Address, Cluster, Record, RecordKind, Replica};
 use crate::wasm::packed::time;
-use crate::wasm::simulation::Moment;
+use crate::wasm::simulation::RunMoment;
 
 use super::clients::ClientView;
 use super::quorums::{DenialView, Denials, LeaderView, TallyView};
@@ -112,8 +112,8 @@ pub struct MechanismsView {
 }
 
 impl MechanismsView {
-    pub(in crate::wasm) fn new(moment: &Moment) -> Self {
-        let Moment { cluster, recent, .. } = moment;
+    pub(in crate::wasm) fn new(moment: &RunMoment) -> Self {
+        let RunMoment { cluster, recent, .. } = moment;
         let lacking = lacking_keys(cluster);
         let mut keys = recent_keys(cluster);
         for key in lacking.iter().flatten() {

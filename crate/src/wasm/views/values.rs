@@ -8,7 +8,7 @@ use crate::kv::{Op, Text};
 use crate::raft::{Micros, Node, NodeId, Role};
 use crate::sim::{Address, Body, ClientId, ClientOperation, Cluster, Envelope, Replica, Reply};
 use crate::wasm::packed::number;
-use crate::wasm::simulation::Moment;
+use crate::wasm::simulation::RunMoment;
 
 use super::stores::{key_count, set_pairs};
 
@@ -104,7 +104,7 @@ fn missed_write<'a>(
 
 /// The write that a get has missed. Searching the history takes long, and only a run that has violated an invariant
 /// can have such a get.
-pub(super) fn stale(get: &ClientOperation, reply: &Reply, moment: &Moment) -> Option<MissedView> {
+pub(super) fn stale(get: &ClientOperation, reply: &Reply, moment: &RunMoment) -> Option<MissedView> {
     moment.checker.violation()?;
     let (Op::Get { key }, Reply::Ok(value)) = (&*get.op, reply) else { return None };
     MissedView::new(missed_write(&moment.cluster, key, value.as_deref().unwrap_or_default(), get.asked)?)
@@ -129,7 +129,7 @@ pub struct StoreView {
 }
 
 impl StoreView {
-    pub(super) fn new(replica: &Replica, keys: &[&Text], lacks: Option<&Text>, moment: &Moment) -> Self {
+    pub(super) fn new(replica: &Replica, keys: &[&Text], lacks: Option<&Text>, moment: &RunMoment) -> Self {
         let mut values = Vec::new();
         for key in keys {
             values.push(label(&replica.store().get(key)));
@@ -155,8 +155,8 @@ impl StoreView {
 /// An acknowledged write that will not reach this store: the store has passed its entry, or its replica leads the
 /// latest term without that entry.
 #[inline(never)]
-fn lost_write(replica: &Replica, key: &Text, moment: &Moment) -> Option<MissedView> {
-    let Moment { cluster, checker, .. } = moment;
+fn lost_write(replica: &Replica, key: &Text, moment: &RunMoment) -> Option<MissedView> {
+    let RunMoment { cluster, checker, .. } = moment;
     let write = missed_write(cluster, key, &replica.store().get(key), Micros::NEVER)?;
     let node = replica.node()?;
     let mut terms = cluster.replicas().iter().filter_map(Replica::node).map(Node::term);
@@ -170,7 +170,7 @@ fn lost_write(replica: &Replica, key: &Text, moment: &Moment) -> Option<MissedVi
 
 /// A stale answer of this replica, in flight or the last that its client got, while the store still has that value.
 #[inline(never)]
-fn stale_answer(replica: &Replica, moment: &Moment) -> Option<MissedView> {
+fn stale_answer(replica: &Replica, moment: &RunMoment) -> Option<MissedView> {
     let cluster = &moment.cluster;
     let in_flight = cluster.transport().in_flight().filter(|envelope| envelope.from == replica.address());
     let sent = in_flight.filter_map(|envelope| answered_by(envelope, cluster));
@@ -208,7 +208,7 @@ pub struct LabelView {
 }
 
 impl LabelView {
-    pub(in crate::wasm) fn new(envelope: &Envelope, moment: &Moment) -> Option<Self> {
+    pub(in crate::wasm) fn new(envelope: &Envelope, moment: &RunMoment) -> Option<Self> {
         let text = if let Body::Request { op, .. } = &envelope.body {
             request_text(op)
         } else {

@@ -10,7 +10,7 @@ mod timers;
 mod votes;
 mod waits;
 
-use raft_playground::explain::{Answer, Moment, Question};
+use raft_playground::explain::{Answer, Question, RecordedMoment};
 use raft_playground::raft::{Node, NodeId, NodeSet};
 use raft_playground::sim::{Address, Cluster, Record};
 
@@ -42,7 +42,7 @@ pub(crate) struct Said<'a> {
     pub question: Question,
     pub answer: &'a Answer,
     pub text: &'a str,
-    pub moments: &'a [Moment],
+    pub moments: &'a [RecordedMoment],
 }
 
 impl Said<'_> {

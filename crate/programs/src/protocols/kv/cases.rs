@@ -6,7 +6,7 @@ use crate::engine::action::Action;
 use crate::engine::client_action::{ClientAction, Verb};
 use crate::raft::NodeId;
 use crate::schedules::cases::Case;
-use crate::schedules::targeted::{Moment, Stage};
+use crate::schedules::targeted::{Stage, StageMoment};
 use crate::sim::{self, ClientId};
 
 use super::adapter::KvAdapter;
@@ -32,7 +32,7 @@ pub const fn stages_of(case: Case) -> &'static [Stage] {
     }
 }
 
-impl Moment<'_> {
+impl StageMoment<'_> {
     fn service_has(&self, is_so: impl FnOnce(&KvAdapter) -> bool) -> bool {
         self.run.adapter_as::<KvAdapter>().is_some_and(is_so)
     }

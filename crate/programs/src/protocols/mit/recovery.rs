@@ -6,7 +6,7 @@ use crate::raft::{Micros, NodeId};
 use crate::rules::finding::{Finding, Kind};
 use crate::rules::monitor::Monitor;
 use crate::rules::stalls::stuck::LateCommands;
-use crate::rules::stalls::unapplied::{ApplyWatch, Moment};
+use crate::rules::stalls::unapplied::{ApplyWatch, RecoveryMoment};
 use crate::run::observer::Observer;
 use crate::run::recovery::{Probe, Progress, RecoveryPlan, Round};
 use crate::run::routed::Routed;
@@ -95,7 +95,7 @@ impl LabAdapter {
 
     fn late_apply(&mut self, Round { now, faults_end, .. }: Round, monitor: &Monitor) -> Option<Finding> {
         let leader = self.inspector.leaders().max();
-        let late = self.apply_watch.as_mut()?.look(&Moment {
+        let late = self.apply_watch.as_mut()?.look(&RecoveryMoment {
             now,
             faults_end,
             monitor,

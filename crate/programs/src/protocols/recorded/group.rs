@@ -88,7 +88,7 @@ struct Step {
 
 /// Where the replay is in the recording.
 #[derive(Clone, Copy)]
-pub struct Moment<'a> {
+pub struct ReplayMoment<'a> {
     pub at: Micros,
 
     /// Whether messages and prints go into the playback here.
@@ -255,7 +255,7 @@ impl Group {
         self.flush_playback();
     }
 
-    pub fn kill(&mut self, now: Moment<'_>, peer: NodeId) {
+    pub fn kill(&mut self, now: ReplayMoment<'_>, peer: NodeId) {
         self.check_save(now, peer);
         let length_at_crash = self.observer.monitor.state(peer).log.len();
         self.peers[peer.index()] = Peer { length_at_crash, ..Peer::default() };
@@ -286,13 +286,13 @@ impl Group {
         }
     }
 
-    fn observe(&mut self, now: Moment<'_>, peer: NodeId, observation: Observation) {
+    fn observe(&mut self, now: ReplayMoment<'_>, peer: NodeId, observation: Observation) {
         let findings = self.observer.monitor.observe(now.at, peer, vec![observation]);
         self.take_findings(now, findings, self.peers[peer.index()].length_at_crash);
     }
 
     /// A Raft may load its state after `Make` has returned, but not after it has begun to talk.
-    fn check_loaded(&mut self, now: Moment<'_>, peer: NodeId) {
+    fn check_loaded(&mut self, now: ReplayMoment<'_>, peer: NodeId) {
         let own = &mut self.peers[peer.index()];
         if own.has_state && !own.is_loaded {
             own.is_loaded = true;
@@ -301,13 +301,13 @@ impl Group {
     }
 
     /// A save only counts once the peer could have crashed with it, since a second one may follow at once.
-    fn check_save(&mut self, now: Moment<'_>, peer: NodeId) {
+    fn check_save(&mut self, now: ReplayMoment<'_>, peer: NodeId) {
         if self.peers[peer.index()].saved_at.take_if(|at| at.after(LONGEST_STEP) < now.at).is_some() {
             self.observe(now, peer, Observation::Waits);
         }
     }
 
-    pub fn take_report(&mut self, now: Moment<'_>, peer: NodeId, report: Report, body: Option<&Json>) {
+    pub fn take_report(&mut self, now: ReplayMoment<'_>, peer: NodeId, report: Report, body: Option<&Json>) {
         self.begin_step(now.at, peer, None);
         self.check_save(now, peer);
         if matches!(report, Report::Call { .. }) {
@@ -351,7 +351,7 @@ impl Group {
     }
 
     /// Notes what a report says beyond the monitor's rules.
-    fn read_report(&mut self, now: Moment<'_>, peer: NodeId, report: &Report) {
+    fn read_report(&mut self, now: ReplayMoment<'_>, peer: NodeId, report: &Report) {
         let process = &self.lab.inspector.processes[peer.index()];
         self.origins.take(now.at, peer, report, |place| process.line(place));
         let other = match *report {
@@ -401,7 +401,7 @@ impl Group {
         }
     }
 
-    fn started(&mut self, now: Moment<'_>, peer: NodeId, command: &str, index: i64) {
+    fn started(&mut self, now: ReplayMoment<'_>, peer: NodeId, command: &str, index: i64) {
         const MAX_TRIES: usize = 100;
         let Some(value) = number_of(command) else { return };
         let label = self.lab.inspector.label(value);
@@ -449,7 +449,7 @@ impl Group {
         }
     }
 
-    fn take_findings(&mut self, now: Moment<'_>, findings: Vec<Finding>, length_before: usize) {
+    fn take_findings(&mut self, now: ReplayMoment<'_>, findings: Vec<Finding>, length_before: usize) {
         for finding in findings {
             // A service may change its commands after `Start`. Raft's own tests do not, and wait for that very command.
             let awaits_command = matches!(now.symptom, Symptom::NoAgreement { .. });
@@ -554,7 +554,7 @@ impl Group {
     /// Returns the message's id in the playback.
     fn show_message(
         &mut self,
-        now: Moment<'_>,
+        now: ReplayMoment<'_>,
         from: Address,
         to: Address,
         message: &Message,
@@ -576,7 +576,7 @@ impl Group {
         Some(id)
     }
 
-    fn send(&mut self, now: Moment<'_>, from: NodeId, message: Message) {
+    fn send(&mut self, now: ReplayMoment<'_>, from: NodeId, message: Message) {
         let (&[Address::Replica(to)], Some(call)) = (&message.receivers[..], message.rpc.call) else {
             return;
         };
@@ -596,7 +596,7 @@ impl Group {
 
     fn open_call(
         &mut self,
-        now: Moment<'_>,
+        now: ReplayMoment<'_>,
         call: u64,
         caller: Address,
         callee: NodeId,
@@ -606,13 +606,13 @@ impl Group {
         self.calls.insert(call, OpenCall { caller, callee, request, reply: None, shown });
     }
 
-    fn reply(&mut self, now: Moment<'_>, call: u64, reply: Rc<Message>) {
+    fn reply(&mut self, now: ReplayMoment<'_>, call: u64, reply: Rc<Message>) {
         let Some(open) = self.calls.remove(&call) else { return };
         let shown = self.show_message(now, open.callee.into(), open.caller, &reply);
         self.calls.insert(call, OpenCall { reply: Some(reply), shown, ..open });
     }
 
-    pub fn request_service(&mut self, now: Moment<'_>, peer: NodeId, request: &ServiceRequest) {
+    pub fn request_service(&mut self, now: ReplayMoment<'_>, peer: NodeId, request: &ServiceRequest) {
         let name = request.method.rsplit('.').next().unwrap_or_default();
         let message = Message {
             body: Some(to_json(&request.args)),
@@ -622,7 +622,7 @@ impl Group {
         self.open_call(now, request.call, CLERKS, peer, Rc::new(message));
     }
 
-    pub fn answer_service(&mut self, now: Moment<'_>, call: u64, reply: &Json) {
+    pub fn answer_service(&mut self, now: ReplayMoment<'_>, call: u64, reply: &Json) {
         let Some(open) = self.calls.get(&call) else { return };
         let name = format!("{}Reply", open.request.name);
         self.reply(now, call, Rc::new(Message { body: Some(to_json(reply)), ..Message::new(name, "") }));
@@ -633,7 +633,7 @@ impl Group {
     }
 
     /// The handler begins.
-    pub fn handle(&mut self, now: Moment<'_>, call: u64) {
+    pub fn handle(&mut self, now: ReplayMoment<'_>, call: u64) {
         let Some(open) = self.calls.get_mut(&call) else { return };
         let (callee, shown, is_of_raft) = (open.callee, open.shown.take(), open.caller != CLERKS);
         let request = Rc::clone(&open.request);

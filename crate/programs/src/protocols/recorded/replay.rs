@@ -10,7 +10,7 @@ use crate::report::actions::ActionLine;
 
 use super::entries::{Entry, NetworkMode};
 use super::failure::{Symptom, Topic};
-use super::group::{Group, GroupSurvey, Moment, Wanted};
+use super::group::{Group, GroupSurvey, ReplayMoment, Wanted};
 use super::service_calls::ServiceCalls;
 use super::window::is_near;
 
@@ -135,7 +135,7 @@ impl Replay {
         }
         let symptom = std::mem::replace(&mut self.symptom, Symptom::Other);
         let is_shown = is_near(self.line, &self.plan.important_lines);
-        let now = Moment { at: self.now, is_shown, has_service: self.has_service, symptom: &symptom };
+        let now = ReplayMoment { at: self.now, is_shown, has_service: self.has_service, symptom: &symptom };
         let instance = entry.life.and_then(|life| self.instances.get(&life)).copied();
 
         self.take_action_of_tester(now, &entry);
@@ -147,7 +147,7 @@ impl Replay {
         self.symptom = symptom;
     }
 
-    fn take_action_of_tester(&mut self, now: Moment<'_>, entry: &Entry) {
+    fn take_action_of_tester(&mut self, now: ReplayMoment<'_>, entry: &Entry) {
         if let Some(new) = &entry.group {
             self.add_group(new.id, &new.servers);
         }
@@ -189,7 +189,7 @@ impl Replay {
         }
     }
 
-    fn start(&mut self, now: Moment<'_>, life: u32, group: u32, peer: u8) {
+    fn start(&mut self, now: ReplayMoment<'_>, life: u32, group: u32, peer: u8) {
         let Some(peer) = self.groups.get(&group).and_then(|known| known.peer(peer)) else { return };
         if let Some(earlier) = self.current.insert((group, peer), life) {
             self.kill(now, earlier);
@@ -198,7 +198,7 @@ impl Replay {
         self.groups.entry(group).and_modify(|group| group.start(now.at, peer));
     }
 
-    fn kill(&mut self, now: Moment<'_>, life: u32) {
+    fn kill(&mut self, now: ReplayMoment<'_>, life: u32) {
         let Some(instance) = self.instances.get_mut(&life).filter(|instance| !instance.is_killed) else {
             return;
         };
@@ -223,7 +223,7 @@ impl Replay {
         self.groups.values_mut().find(|group| group.has_call(call))
     }
 
-    fn take_call(&mut self, now: Moment<'_>, entry: &Entry, instance: Option<Instance>) {
+    fn take_call(&mut self, now: ReplayMoment<'_>, entry: &Entry, instance: Option<Instance>) {
         if let Some(request) = &entry.request {
             self.has_service = true;
             self.service_calls.iter_mut().for_each(|calls| calls.sent(now.at, request));
@@ -266,7 +266,7 @@ impl Replay {
         }
     }
 
-    fn take_output(&mut self, now: Moment<'_>, entry: &Entry, instance: Option<Instance>) {
+    fn take_output(&mut self, now: ReplayMoment<'_>, entry: &Entry, instance: Option<Instance>) {
         if let Some(command) = &entry.command
             && let (Some(group), Some(value)) =
                 (self.groups.get_mut(&command.group), number_of(&command.name))
@@ -303,7 +303,12 @@ impl Replay {
         }
     }
 
-    fn take_from_peer(&mut self, now: Moment<'_>, entry: Entry, Instance { group: id, peer, .. }: Instance) {
+    fn take_from_peer(
+        &mut self,
+        now: ReplayMoment<'_>,
+        entry: Entry,
+        Instance { group: id, peer, .. }: Instance,
+    ) {
         if let Some(Report::Call { method, args, .. }) = &entry.report
             && self.plan.profile.is_none()
             && kind_of(method, args) == RpcKind::RequestVote

@@ -62,7 +62,7 @@ enum Phase {
 }
 
 /// What the recovery knows at the start of a round.
-pub struct Moment<'a> {
+pub struct RecoveryMoment<'a> {
     pub now: Micros,
     pub faults_end: Micros,
     pub monitor: &'a Monitor,
@@ -84,8 +84,8 @@ impl ApplyWatch {
     }
 
     /// Call this at the start of each round.
-    pub fn look(&mut self, moment: &Moment<'_>) -> Option<LateApply> {
-        let &Moment { now, monitor, leader, .. } = moment;
+    pub fn look(&mut self, moment: &RecoveryMoment<'_>) -> Option<LateApply> {
+        let &RecoveryMoment { now, monitor, leader, .. } = moment;
         match &self.phase {
             Phase::Released { value, suspected } => {
                 let has_applied = monitor.services.applied_by(suspected.replica) >= suspected.index;
