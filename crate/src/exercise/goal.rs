@@ -12,14 +12,14 @@ const STEPS: u64 = 100_000;
 #[derive(Clone, Debug, Default)]
 pub struct Goal {
     /// The parts, in order.
-    pub parts: Vec<Part>,
+    pub parts: Vec<GoalPart>,
     /// The parts that begin a new step.
     pub steps: Vec<usize>,
 }
 
 /// One part of a goal.
 #[derive(Clone, Debug)]
-pub struct Part {
+pub struct GoalPart {
     /// The sentence for the student.
     pub says: String,
     /// The condition to check.
@@ -50,7 +50,7 @@ pub enum On {
 #[derive(Clone, Debug)]
 pub(super) struct GoalWatcher {
     pub checker: Checker,
-    parts: Vec<Part>,
+    parts: Vec<GoalPart>,
     held: Vec<bool>,
     /// The parts that begin a new step. A step is passed once all its parts hold together.
     steps: Vec<usize>,
@@ -60,7 +60,7 @@ pub(super) struct GoalWatcher {
 
 impl GoalWatcher {
     /// Watches only the invariants until `begin` is called.
-    pub fn new(parts: Vec<Part>, steps: Vec<usize>) -> Self {
+    pub fn new(parts: Vec<GoalPart>, steps: Vec<usize>) -> Self {
         let held = vec![false; parts.len()];
         Self { checker: Checker::default(), parts, held, steps, steps_passed: 0, has_begun: false }
     }

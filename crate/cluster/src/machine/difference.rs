@@ -13,7 +13,7 @@ pub(super) struct Path {
     pub(super) fields: Vec<String>,
 }
 
-pub(super) struct Part<'a> {
+pub(super) struct ChangedPart<'a> {
     pub(super) path: Path,
     pub(super) change: Change<'a>,
 }
@@ -25,18 +25,18 @@ pub(super) enum Change<'a> {
     Extra(&'a Item),
 }
 
-pub(super) fn differing_parts<'a>(expected: &'a Value, found: &'a Value) -> Vec<Part<'a>> {
+pub(super) fn differing_parts<'a>(expected: &'a Value, found: &'a Value) -> Vec<ChangedPart<'a>> {
     let mut parts = Vec::new();
     add_parts(expected, found, Path::default(), &mut parts);
     parts
 }
 
-fn add_parts<'a>(expected: &'a Value, found: &'a Value, path: Path, parts: &mut Vec<Part<'a>>) {
+fn add_parts<'a>(expected: &'a Value, found: &'a Value, path: Path, parts: &mut Vec<ChangedPart<'a>>) {
     if expected == found {
         return;
     }
     let Some((old, new)) = alike_groups(expected, found) else {
-        return parts.push(Part { path, change: Change::Replaced { expected, found } });
+        return parts.push(ChangedPart { path, change: Change::Replaced { expected, found } });
     };
 
     let partners = partners(old, new);
@@ -45,7 +45,7 @@ fn add_parts<'a>(expected: &'a Value, found: &'a Value, path: Path, parts: &mut 
 
     for (position, (item, partner)) in old.items.iter().zip(partners).enumerate() {
         let Some(partner) = partner else {
-            parts.push(Part { path: path.clone(), change: Change::Missing(item) });
+            parts.push(ChangedPart { path: path.clone(), change: Change::Missing(item) });
             continue;
         };
 
@@ -57,10 +57,10 @@ fn add_parts<'a>(expected: &'a Value, found: &'a Value, path: Path, parts: &mut 
     }
 
     for (item, _) in new.items.iter().zip(is_extra).filter(|&(_, is_extra)| is_extra) {
-        parts.push(Part { path: path.clone(), change: Change::Extra(item) });
+        parts.push(ChangedPart { path: path.clone(), change: Change::Extra(item) });
     }
     if parts.len() == count_before {
-        parts.push(Part { path, change: Change::Reordered { expected, found } });
+        parts.push(ChangedPart { path, change: Change::Reordered { expected, found } });
     }
 }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use playground_raft::raft::{LogIndex, NodeId};
 
 use super::debug_text::Value;
-use super::difference::{Part, differing_parts};
+use super::difference::{ChangedPart, differing_parts};
 use super::{NewMachine, StateMachine};
 
 /// How many of the first states are searched for fields that `==` ignores.
@@ -108,7 +108,7 @@ impl Mismatch {
     }
 
     /// The parts that differ, and that `==` is not known to ignore.
-    pub(super) fn parts(&self) -> Vec<Part<'_>> {
+    pub(super) fn parts(&self) -> Vec<ChangedPart<'_>> {
         let mut parts = differing_parts(&self.expected, &self.found);
         parts.retain(|part| !self.ignored.iter().any(|field| part.path.fields.starts_with(field)));
         parts

@@ -78,11 +78,11 @@ pub struct Change {
     /// False if the adapter cannot read the log, or no longer can. The log in `after` then means nothing.
     pub sees_log: bool,
     /// The lines that may have changed each part.
-    pub lines: Vec<(Part, Option<Rc<SourceLocation>>)>,
+    pub lines: Vec<(StatePart, Option<Rc<SourceLocation>>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum StatePart {
     Term,
     Role,
     Vote,
@@ -147,8 +147,13 @@ impl Journal {
 
 fn change(before: &State, after: &State, lines: &Lines, sees_log: bool) -> Change {
     let Lines { term, role, vote, removal, log, commit } = lines;
-    let single = [(Part::Term, term), (Part::Role, role), (Part::Vote, vote), (Part::Log, removal)];
-    let lists = [(Part::Log, log), (Part::Commit, commit)];
+    let single = [
+        (StatePart::Term, term),
+        (StatePart::Role, role),
+        (StatePart::Vote, vote),
+        (StatePart::Log, removal),
+    ];
+    let lists = [(StatePart::Log, log), (StatePart::Commit, commit)];
     let listed = lists
         .into_iter()
         .flat_map(|(part, all)| all.iter().map(move |line| (part, Some(Rc::clone(&line.place)))));

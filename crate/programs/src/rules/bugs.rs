@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::process::SourceLocation;
 
-use super::description::Part;
+use super::description::RaftPart;
 use super::finding::{Finding, Kind};
 
 use super::stalls::{Pattern, Stage, StallCause};
 
-fn part_of(kind: &Kind) -> Option<Part> {
+fn part_of(kind: &Kind) -> Option<RaftPart> {
     kind.describe().part
 }
 
@@ -28,7 +28,7 @@ fn explains(earlier: &Kind, later: &Kind) -> bool {
     // The code that applies entries decides their order and a snapshot's bytes. A wrong term or vote can only reach it
     // through a damaged log, and that is a finding too.
     let is_of_applier = matches!(later, Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. });
-    if is_of_applier && earlier.is_cause() && part_of(earlier) < Some(Part::Logs) {
+    if is_of_applier && earlier.is_cause() && part_of(earlier) < Some(RaftPart::Logs) {
         return false;
     }
     // A rule that was broken without a consequence leaves a cluster that can still be timed.
@@ -39,7 +39,7 @@ fn explains(earlier: &Kind, later: &Kind) -> bool {
         return false;
     }
     // A damaged log can make a process fail, and a process that has failed can have left anything undone.
-    part_of(earlier).unwrap_or(Part::Terms) <= part_of(later).unwrap_or(Part::Progress)
+    part_of(earlier).unwrap_or(RaftPart::Terms) <= part_of(later).unwrap_or(RaftPart::Progress)
 }
 
 /// Whether the effect of an earlier broken rule had ended before a stall or a failure, or has nothing to do with it.
@@ -143,7 +143,9 @@ impl Bug {
     /// Whether the cluster is so damaged that this bug would explain almost any later finding.
     pub fn ends_the_run(&self) -> bool {
         let goes_on = |kind: &Kind| {
-            kind.is_cause() || matches!(kind, Kind::NeedlessElections) || part_of(kind) == Some(Part::Gets)
+            kind.is_cause()
+                || matches!(kind, Kind::NeedlessElections)
+                || part_of(kind) == Some(RaftPart::Gets)
         };
         !self.all().all(|one| goes_on(&one.kind))
     }

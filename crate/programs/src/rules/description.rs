@@ -17,7 +17,7 @@ pub struct Description<'a> {
     /// The rule that has to be on for this finding, and under which a result lists it.
     pub rule: Option<MonitorRule>,
     /// None for a process that fails or hangs, and for what a test asks beyond Raft.
-    pub part: Option<Part>,
+    pub part: Option<RaftPart>,
     pub affects: Affects,
     pub text: Text<'a>,
     /// What the rule asks for. None if the finding's own text says it.
@@ -32,7 +32,7 @@ pub struct Description<'a> {
 pub struct Classification {
     nature: Nature,
     rule: Option<MonitorRule>,
-    part: Option<Part>,
+    part: Option<RaftPart>,
     affects: Affects,
 }
 
@@ -67,7 +67,7 @@ pub enum Nature {
 
 /// Each part of Raft relies on those before it, and on nothing after it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
+pub enum RaftPart {
     Terms,
     Elections,
     /// Also commits and applies: correct code skips the entries that it counts as committed, and compacts them.
@@ -120,22 +120,22 @@ impl Classification {
     pub const fn new(
         nature: Nature,
         rule: Option<MonitorRule>,
-        part: Option<Part>,
+        part: Option<RaftPart>,
         affects: Affects,
     ) -> Self {
         Self { nature, rule, part, affects }
     }
 
-    pub const fn cause(rule: MonitorRule, part: Part, affects: Affects) -> Self {
+    pub const fn cause(rule: MonitorRule, part: RaftPart, affects: Affects) -> Self {
         Self::new(Nature::Cause, Some(rule), Some(part), affects)
     }
 
-    pub const fn consequence(part: Part, affects: Affects) -> Self {
+    pub const fn consequence(part: RaftPart, affects: Affects) -> Self {
         Self::new(Nature::Consequence, None, Some(part), affects)
     }
 
     pub const fn stall() -> Self {
-        Self::new(Nature::Other, Some(MonitorRule::Progress), Some(Part::Progress), Affects::Nothing)
+        Self::new(Nature::Other, Some(MonitorRule::Progress), Some(RaftPart::Progress), Affects::Nothing)
     }
 
     /// A lead, a process that fails or hangs, or what a test asks beyond Raft.
@@ -148,11 +148,11 @@ impl Classification {
             return Self::stall();
         }
         if let ReadyBug::VoteNotSaved { term } = *bug {
-            return Self::cause(bug.rule(), Part::Terms, Affects::Election(term));
+            return Self::cause(bug.rule(), RaftPart::Terms, Affects::Election(term));
         }
 
         let nature = if bug.is_consequence() { Nature::Consequence } else { Nature::Cause };
-        Self::new(nature, Some(bug.rule()), Some(Part::Logs), Affects::Nothing)
+        Self::new(nature, Some(bug.rule()), Some(RaftPart::Logs), Affects::Nothing)
     }
 
     pub fn says<'a>(

@@ -11,7 +11,7 @@ use crate::sim::ClientId;
 use super::conformance::Breach;
 use super::deadlock::{Goroutine, Hold};
 use super::departure::{Departure, Misstatement};
-use super::description::{Affects, Classification, Description, Nature, Part};
+use super::description::{Affects, Classification, Description, Nature, RaftPart};
 use super::key_value::ServiceBug;
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
@@ -142,23 +142,23 @@ impl Kind {
         match *self {
             // Terms and elections.
             Self::TermFalls { from, to } =>
-                Is::cause(Rule::TermNeverFalls, Part::Terms, Affects::Terms(to.saturating_add(1)..=from))
+                Is::cause(Rule::TermNeverFalls, RaftPart::Terms, Affects::Terms(to.saturating_add(1)..=from))
                     .says(Title::TermFalls, move |who, _| format!("{who} goes back from term {from} to term {to}. A term must never decrease (§5.1)."))
                     .advice("Adopt the term of a request or a reply only if it is higher than your own (§5.1)."),
             Self::TermNotAdopted { leader, term, own } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Terms(term..=term))
+                Is::cause(Rule::AdoptHigherTerm, RaftPart::Terms, Affects::Terms(term..=term))
                     .says(Title::TermNotAdopted, move |who, cluster| format!("{who} accepts a message that {} sent as the leader of term {term}, but does not move from term {own} to that term. A replica must first adopt the higher term and become a follower (§5.1).", cluster.name(leader)))
                     .advice(ADOPT_HIGHER_TERM),
             Self::VoteWithoutTerm { candidate, term, own } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Election(term))
+                Is::cause(Rule::AdoptHigherTerm, RaftPart::Terms, Affects::Election(term))
                     .says(Title::TermNotAdopted, move |who, cluster| format!("{who} votes for {} in term {term}, but stays in term {own}. A replica must adopt a higher term before it votes (§5.1).", cluster.name(candidate)))
                     .advice(ADOPT_HIGHER_TERM),
             Self::NoStepDown { leader, term } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Elections, Affects::Terms(term..=term))
+                Is::cause(Rule::AdoptHigherTerm, RaftPart::Elections, Affects::Terms(term..=term))
                     .says(Title::NoStepDown, move |who, cluster| format!("{who} has accepted a message from {}, the leader of term {term}, but is still a leader itself. A replica that accepts a leader must become a follower (§5.1, §5.2).", cluster.name(leader)))
                     .advice("Become a follower whenever you accept a leader's message, whether its term is higher than yours or the same (§5.1, §5.2)."),
             Self::SecondVote { term, first, second } =>
-                Is::cause(Rule::VoteOncePerTerm, Part::Elections, Affects::Election(term))
+                Is::cause(Rule::VoteOncePerTerm, RaftPart::Elections, Affects::Election(term))
                     .says(Title::TwoVotes, move |who, cluster| {
                         let first = if cluster.name(first) == who { "itself" } else { cluster.name(first) };
                         format!("{who} votes for {} in term {term}, but already voted for {first}. A replica can vote only once per term (§5.2).", cluster.name(second))
@@ -166,94 +166,94 @@ impl Kind {
                     .advice("Vote for one candidate per term: record every vote, including your own, and clear it only when the term increases (§5.2).")
                     .leaving_state_intact(),
             Self::VoteForOlderLog { candidate, theirs, own } =>
-                Is::cause(Rule::CandidateLogUpToDate, Part::Logs, Affects::OwnVote([theirs.length, own.length]))
+                Is::cause(Rule::CandidateLogUpToDate, RaftPart::Logs, Affects::OwnVote([theirs.length, own.length]))
                     .says(Title::VoteForOlderLog, move |who, cluster| format!("{who} votes for {}, whose log {}, while its own {}. The candidate's log must be at least as up to date: compare the last terms, then the lengths (§5.4.1).", cluster.name(candidate), log_end(theirs), log_end(own)))
                     .advice("Vote only for a log that is at least as up to date as your own: the later last term wins, and the length only decides between equal last terms. If the voter does that, check what the candidate tells it about its log (§5.4.1).")
                     .leaving_state_intact(),
             Self::NoMajority { term, votes } =>
-                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                Is::cause(Rule::MajorityOfVoters, RaftPart::Elections, Affects::Election(term))
                     .says(Title::NoMajority, move |who, cluster| format!("{who} leads term {term} with votes from {votes} of {} replicas in that term. A leader needs a majority of the votes in its own term (§5.2).", cluster.voters))
                     .advice("Become leader only with votes from more than half of all replicas, each granted for your current term and counted once (§5.2).")
                     .leaving_state_intact(),
             Self::StaysLeader { from, term } =>
-                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                Is::cause(Rule::MajorityOfVoters, RaftPart::Elections, Affects::Election(term))
                     .says(Title::NoMajority, move |who, _| format!("{who} stays leader when its term increases from {from} to {term}, which it has not won. A leader that sees a higher term must step down (§5.1)."))
                     .advice("Stop being leader whenever your term increases, for example because a request or a reply has a higher term. Only a new election makes you leader again (§5.1)."),
             Self::SendsWithoutWinning { ref method, term } =>
-                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                Is::cause(Rule::MajorityOfVoters, RaftPart::Elections, Affects::Election(term))
                     .says(Title::NoMajority, move |who, _| format!("{who} sends {method} in term {term}, which it has not won. Only the leader of a term may send that (§5.2)."))
                     .advice(ONLY_THE_LEADER_SENDS),
 
             // Logs and commits.
             Self::RemovedWithoutConflict { entry } =>
-                Is::cause(Rule::TruncateOnlyOnConflict, Part::Logs, Affects::tail(entry))
+                Is::cause(Rule::TruncateOnlyOnConflict, RaftPart::Logs, Affects::tail(entry))
                     .says(Title::EntryRemoved, move |who, _| format!("{who} removes entry {entry}, which it has acknowledged and which does not conflict with the leader's log. Entries may be removed only on a conflict (§5.3)."))
                     .advice("Remove entries only from the first one whose term differs from the leader's at the same index, since a message may be older than your log (§5.3).")
                     .damaging_log(),
             Self::AcceptedAfterConflict { entry, conflict } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: conflict })
+                Is::cause(Rule::ConsistencyCheck, RaftPart::Logs, Affects::Tail { entry, other: conflict })
                     .says(Title::ConflictAccepted, move |who, _| format!("{who} accepts entry {entry}, although its entry {conflict} differs from the leader's. A follower accepts entries only after one that matches in index and term (§5.3)."))
                     .advice(CHECK_AND_REPLACE)
                     .damaging_log(),
             Self::KeptAfterConflict { index } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::tail(index))
+                Is::cause(Rule::ConsistencyCheck, RaftPart::Logs, Affects::tail(index))
                     .says(Title::ConflictAccepted, move |who, _| format!("{who} installs a snapshot with index {index} and keeps its later entries, although its own entry {index} had a different term. A conflicting snapshot replaces the whole log (Figure 13)."))
                     .advice("Keep the entries after a snapshot only if your own entry at its last index has the snapshot's last term. Otherwise discard your whole log (Figure 13).")
                     .damaging_log(),
             Self::Misplaced { entry, at } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: at })
+                Is::cause(Rule::ConsistencyCheck, RaftPart::Logs, Affects::Tail { entry, other: at })
                     .says(Title::EntryMisplaced, move |who, _| format!("{who} stores the leader's entry {entry} as its entry {at}. An entry has the same index in every log (§5.3)."))
                     .advice("The entries of a message belong right after its prevLogIndex, whatever your log already holds there (§5.3).")
                     .damaging_log(),
             Self::FalseAcknowledgement { leader, entry } =>
-                Is::cause(Rule::AcknowledgeOnlyHeld, Part::Logs, Affects::MissingUpTo(entry))
+                Is::cause(Rule::AcknowledgeOnlyHeld, RaftPart::Logs, Affects::MissingUpTo(entry))
                     .says(Title::FalseAcknowledgement, move |who, cluster| format!("{who} tells {} that it has accepted entry {entry}, which is not in its log. The leader counts that reply as a copy (§5.3).", cluster.name(leader)))
                     .advice(ACKNOWLEDGE_ONLY_HELD)
                     .damaging_log(),
             Self::LeaderOverwrites { term, entry } =>
-                Is::cause(Rule::LeaderAppendOnly, Part::Logs, Affects::tail(entry))
+                Is::cause(Rule::LeaderAppendOnly, RaftPart::Logs, Affects::tail(entry))
                     .says(Title::LeaderOverwrites, move |who, _| format!("{who} removes or replaces its entry {entry} while it leads term {term}. A leader only appends to its log (§5.3)."))
                     .advice("A leader only appends to its log: it rejects entries from an older term, and steps down before it accepts entries from a newer one (§5.3)."),
             Self::CommitWithoutMajority { entry, holders } =>
-                Is::cause(Rule::CommitOnMajority, Part::Logs, Affects::Entry(entry))
+                Is::cause(Rule::CommitOnMajority, RaftPart::Logs, Affects::Entry(entry))
                     .says(Title::CommitWithoutMajority, move |who, cluster| format!("{who} commits entry {entry}, which only {}. A commit needs a majority (§5.3).", cluster.holders(holders)))
                     .advice("Commit an entry only once more than half of all replicas hold it, and count for a follower only what it has acknowledged in this term (§5.3).")
                     .damaging_log(),
             Self::CommitOfOldTerm { entry, term, own, holders } =>
-                Is::cause(Rule::CommitOnlyCurrentTerm, Part::Logs, Affects::Entry(entry))
+                Is::cause(Rule::CommitOnlyCurrentTerm, RaftPart::Logs, Affects::Entry(entry))
                     .says(Title::CommitOfOldTerm, move |who, cluster| format!("{who} leads term {own} and commits entry {entry} of term {term}, which {}. A leader may count replicas only to commit entries from its own term (§5.4.2).", cluster.holders(holders)))
                     .advice("Count copies only for an entry of your current term; older entries are committed with it (§5.4.2, Figure 8).")
                     .leaving_state_intact(),
             Self::CommitPastMatch { entry, leader } =>
-                Is::cause(Rule::CommitToLastNewEntry, Part::Logs, Affects::Entry(entry))
+                Is::cause(Rule::CommitToLastNewEntry, RaftPart::Logs, Affects::Entry(entry))
                     .says(Title::CommitPastMatch, move |who, cluster| format!("{who} commits its entry {entry}, which its leader {} does not hold. A follower commits only up to the last entry that it knows to match (§5.3).", cluster.name(leader)))
                     .advice(COMMIT_ONLY_WHAT_MATCHES)
                     .damaging_log(),
             Self::AppliedWithoutMajority { index, holders } =>
-                Is::cause(Rule::ApplyOnMajority, Part::Logs, Affects::AppliedEntry(index))
+                Is::cause(Rule::ApplyOnMajority, RaftPart::Logs, Affects::AppliedEntry(index))
                     .says(Title::AppliedWithoutMajority, move |who, cluster| format!("{who} sends index {index} on applyCh, which only {}. Only committed entries are applied, and a commit needs a majority (§5.3).", cluster.holders(holders))),
             Self::EarlyAnswer { ref key, ref value, holders } =>
-                Is::cause(Rule::AnswerAfterCommit, Part::Puts, Affects::Nothing)
+                Is::cause(Rule::AnswerAfterCommit, RaftPart::Puts, Affects::Nothing)
                     .says(Title::EarlyAnswer, move |who, cluster| format!("{who} answers ok to put {} = {}, which only {}. A put may be acknowledged only after it is committed (§5.3).", short(key), short(value), cluster.holders(holders)))
                     .advice("Answer a put only after its entry is committed (§5.3)."),
 
             // Restarts.
             Self::TermForgotten { term, now } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Terms, Affects::Terms(now.saturating_add(1)..=term))
+                Is::cause(Rule::PersistBeforeReply, RaftPart::Terms, Affects::Terms(now.saturating_add(1)..=term))
                     .says(Title::TermForgotten, move |who, _| format!("{who} restarted in term {now}, although it had sent messages in term {term}. {SAVE_BEFORE_REPLY}"))
                     .advice(SAVE_AND_LOAD),
             Self::VoteForgotten { term, candidate } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Elections, Affects::Election(term))
+                Is::cause(Rule::PersistBeforeReply, RaftPart::Elections, Affects::Election(term))
                     .says(Title::VoteForgotten, move |who, cluster| format!("{who} restarted without the vote that it gave to {} in term {term}. {SAVE_BEFORE_REPLY}", cluster.name(candidate)))
                     .advice(SAVE_AND_LOAD)
                     .leaving_state_intact(),
             Self::LogForgotten { entry } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Logs, Affects::tail(entry))
+                Is::cause(Rule::PersistBeforeReply, RaftPart::Logs, Affects::tail(entry))
                     .says(Title::LogForgotten, move |who, _| format!("{who} restarted without entry {entry}, which it had acknowledged. {SAVE_BEFORE_REPLY}"))
                     .advice(SAVE_AND_LOAD)
                     .damaging_log(),
             Self::SnapshotLost { index } =>
-                Is::new(Nature::Cause, None, Some(Part::Logs), Affects::Delivery(index))
+                Is::new(Nature::Cause, None, Some(RaftPart::Logs), Affects::Delivery(index))
                     .says(Title::SnapshotLost, move |who, _| format!("{who} saves its state without its snapshot with index {index}. Every Save replaces both, so a restart loses those commands (§7).")),
 
             // Leads.
@@ -284,31 +284,31 @@ impl Kind {
 
             // Consequences.
             Self::TwoLeaders { other, term, message: None } =>
-                Is::consequence(Part::Elections, Affects::Election(term))
+                Is::consequence(RaftPart::Elections, Affects::Election(term))
                     .says(Title::TwoLeaders, move |who, cluster| format!("{} and {who} both lead term {term} (§5.2).", cluster.name(other))),
             Self::TwoLeaders { other, term, message: Some(ref message) } =>
-                Is::consequence(Part::Elections, Affects::Election(term))
+                Is::consequence(RaftPart::Elections, Affects::Election(term))
                     .says(Title::TwoLeaders, move |who, cluster| format!("Two leaders in one term: {} and {who} both send {message} in term {term} (§5.2).", cluster.name(other))),
             Self::CommittedLost { entry, term } =>
-                Is::consequence(Part::Logs, Affects::tail(entry))
+                Is::consequence(RaftPart::Logs, Affects::tail(entry))
                     .says(Title::CommittedEntryLost, move |who, _| format!("{who} leads term {term} without entry {entry}, which was committed (§5.4).")),
             Self::CommittedOverwritten { entry } =>
-                Is::consequence(Part::Logs, Affects::tail(entry))
+                Is::consequence(RaftPart::Logs, Affects::tail(entry))
                     .says(Title::CommittedEntryDiffers, move |who, _| format!("{who} overwrites its entry {entry}, which it had already committed. A committed entry never changes (§5.4.3).")),
             Self::CommittedDiffers { entry, other } =>
-                Is::consequence(Part::Logs, Affects::Entry(entry))
+                Is::consequence(RaftPart::Logs, Affects::Entry(entry))
                     .says(Title::CommittedEntryDiffers, move |who, cluster| format!("{who} commits a different entry at index {entry} than {} did (§5.4.3).", cluster.name(other))),
             Self::ApplyDiffers { index, ref command, other, ref theirs } =>
-                Is::consequence(Part::Logs, Affects::AppliedEntry(index))
+                Is::consequence(RaftPart::Logs, Affects::AppliedEntry(index))
                     .says(Title::ApplyDiffers, move |who, cluster| format!("{who} applies {} at index {index}, where {} has applied {} (§5.4.3).", short(command), cluster.name(other), short(theirs))),
             Self::ApplyOutOfOrder { index, last } =>
-                Is::consequence(Part::Logs, Affects::Delivery(index))
+                Is::consequence(RaftPart::Logs, Affects::Delivery(index))
                     .says(Title::ApplyOutOfOrder, move |who, _| format!("{who} sends index {index} on applyCh, but its service is at index {last} and needs {}. Commands must be applied in order, exactly once.", last.saturating_add(1))),
             Self::AppliesOtherCommand { index, ref command, ref given } =>
-                Is::consequence(Part::Logs, Affects::Delivery(index))
+                Is::consequence(RaftPart::Logs, Affects::Delivery(index))
                     .says(Title::ApplyDiffers, move |who, _| format!("{who} applies {} at index {index}, but its Start returned that index for the command {}. An ApplyMsg must carry exactly the command that Start was given, with the index that Start returned.", if command.is_empty() { "something else".into() } else { short(command) }, short(given))),
             Self::WrongSnapshot { index, holds } =>
-                Is::consequence(Part::Logs, Affects::Delivery(index))
+                Is::consequence(RaftPart::Logs, Affects::Delivery(index))
                     .says(Title::WrongSnapshot, move |who, _| {
                         let what = match holds {
                             0 => "are empty".into(),
@@ -318,23 +318,23 @@ impl Kind {
                         format!("{who} sends a snapshot with index {index} on applyCh, but its bytes {what} (§7).")
                     }),
             Self::StaleRead(MissedPut { ref key, ref read, ref value, by, acknowledged }) =>
-                Is::new(Nature::Consequence, Some(Rule::ReadFresh), Some(Part::Gets), Affects::Nothing)
+                Is::new(Nature::Consequence, Some(Rule::ReadFresh), Some(RaftPart::Gets), Affects::Nothing)
                     .says(Title::StaleRead, move |who, cluster| format!("{who} answers get {} with {}, although {} acknowledged a put of {} at {}, before the get was sent. A get must see every acknowledged put (§8).", short(key), answered(read), cluster.name(by), short(value), seconds(acknowledged)))
                     .advice("Answer a get only once you have applied all committed entries and a majority has confirmed, after the get arrived, that you are still the leader (§8)."),
             Self::LostPut(MissedPut { ref key, ref read, by, ref value, acknowledged }) =>
-                Is::consequence(Part::Gets, Affects::Nothing)
+                Is::consequence(RaftPart::Gets, Affects::Nothing)
                     .says(Title::LostPut, move |who, cluster| format!("An acknowledged put is gone: {}, but {} acknowledged {} at {}.", answer_to_get(who, key, read), cluster.name(by), short(value), seconds(acknowledged))),
             Self::NeverPut { ref key, ref read } =>
-                Is::consequence(Part::Gets, Affects::Nothing)
+                Is::consequence(RaftPart::Gets, Affects::Nothing)
                     .says(Title::WrongAnswer, move |who, _| format!("No order of operations explains this answer: {}, which no client ever wrote.", answer_to_get(who, key, read))),
             Self::NotLinearizable { ref request, ref read } =>
-                Is::consequence(Part::Gets, Affects::Nothing)
+                Is::consequence(RaftPart::Gets, Affects::Nothing)
                     .says(Title::Linearizability, move |who, _| {
                         let result = if request.value.is_some() { "ok" } else { read };
                         format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), answered(result))
                     }),
             Self::Service(ref bug) =>
-                Is::new(Nature::Consequence, bug.wrong.rule(), Some(Part::Logs), Affects::Nothing)
+                Is::new(Nature::Consequence, bug.wrong.rule(), Some(RaftPart::Logs), Affects::Nothing)
                     .says_by_case(move |who, cluster| key_value::describe(bug, who, cluster.names)),
 
             // A process or the cluster does not go on.
@@ -354,7 +354,7 @@ impl Kind {
                 Is::other(Affects::Nothing)
                     .says(Title::Deadlock, move |who, _| format!("{who} is deadlocked: its service makes no progress, although the network has healed.{}", who_holds("A goroutine", holds))),
             Self::Storm(ref busiest) =>
-                Is::new(Nature::Other, None, Some(Part::Progress), Affects::Nothing)
+                Is::new(Nature::Other, None, Some(RaftPart::Progress), Affects::Nothing)
                     .says(Title::Storm, move |_, _| format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
             Self::NeverServed { title, faults_end, ref why } =>
                 Is::stall()

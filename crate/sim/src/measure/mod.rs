@@ -20,7 +20,7 @@ use crate::sim::{Cluster, Record, Watcher};
 pub use durations::Durations;
 pub use leaders::{Failover, LeaderLoss, Leadership};
 pub use outages::Outage;
-pub use parts::{Part, Phase, parts_of};
+pub use parts::{LatencyPart, Phase, parts_of};
 pub use requests::{RequestKind, RequestStatus, Requests};
 
 use leaders::Leaders;

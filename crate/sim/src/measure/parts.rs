@@ -26,7 +26,7 @@ pub enum Phase {
 
 /// One part of a request's latency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct LatencyPart {
     /// What the time was spent on.
     pub phase: Phase,
     /// How long that took.
@@ -35,7 +35,7 @@ pub struct Part {
 
 /// The parts of a request's latency in order, without those that took no time. Empty if it has no answer.
 #[must_use]
-pub fn parts_of(operation: &ClientOperation, trace: &Trace) -> Vec<Part> {
+pub fn parts_of(operation: &ClientOperation, trace: &Trace) -> Vec<LatencyPart> {
     let Some((answered, by, _)) = operation.answer else { return Vec::new() };
     let timing = operation.timing();
 
@@ -61,7 +61,7 @@ pub fn parts_of(operation: &ClientOperation, trace: &Trace) -> Vec<Part> {
     let mut start = operation.asked;
     for (phase, end) in ends {
         if end > start {
-            parts.push(Part { phase, length: Micros(end.0 - start.0) });
+            parts.push(LatencyPart { phase, length: Micros(end.0 - start.0) });
             start = end;
         }
     }

@@ -8,7 +8,7 @@ use crate::explain::evidence::leadership::ends_leadership;
 use crate::explain::evidence::timing::{Timing, ms};
 use crate::explain::trouble::cause::CauseKind;
 use crate::explain::trouble::diagnosis::Diagnosis;
-use crate::explain::trouble::part::Part;
+use crate::explain::trouble::part::RepairPart;
 use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
 use crate::sim::{
@@ -59,11 +59,11 @@ impl Place {
 pub(super) struct Remark {
     pub text: String,
     /// The faults that the text names, each as the part of a repair that ends it.
-    pub named: Vec<Part>,
+    pub named: Vec<RepairPart>,
 }
 
 impl Remark {
-    pub(super) fn new(text: String, named: impl IntoIterator<Item = Part>) -> Self {
+    pub(super) fn new(text: String, named: impl IntoIterator<Item = RepairPart>) -> Self {
         Self { text, named: named.into_iter().collect() }
     }
 
@@ -109,7 +109,7 @@ impl Stay {
         }
     }
 
-    fn naming(mut self, parts: impl IntoIterator<Item = Part>) -> Self {
+    fn naming(mut self, parts: impl IntoIterator<Item = RepairPart>) -> Self {
         self.why.named.extend(parts);
         self
     }
@@ -204,7 +204,8 @@ impl Scene<'_> {
             .map(Node::id)
             .filter(|&leader| cluster.transport().network.separates(client.into(), leader.into()));
         let Some(leader) = out_of_reach else { return Some(stay) };
-        let cut_off = Remark::new(format!("{client} was cut off from {leader}, the leader."), [Part::Heal]);
+        let cut_off =
+            Remark::new(format!("{client} was cut off from {leader}, the leader."), [RepairPart::Heal]);
 
         // At these places, the stay's own sentence would tell of the same cut.
         Some(match stay.place {
@@ -262,9 +263,10 @@ impl Scene<'_> {
         let forgotten = || {
             later().find_map(|(number, record)| match record.kind {
                 _ if record.subject != Some(to.into()) => None,
-                RecordKind::Crashed { .. } => {
-                    Some((number, (format!("{to} crashed before it answered"), Some(Part::Restart(to)))))
-                }
+                RecordKind::Crashed { .. } => Some((
+                    number,
+                    (format!("{to} crashed before it answered"), Some(RepairPart::Restart(to))),
+                )),
                 RecordKind::Node(Event::Installed { .. }) => {
                     Some((number, (format!("{to} dropped the request when it installed a snapshot"), None)))
                 }
@@ -324,7 +326,9 @@ impl Scene<'_> {
     fn blocked(&self, id: NodeId) -> Option<Stay> {
         if let Some(pause) = self.case.paused(id) {
             let text = format!("{} waited at {id}, which was frozen.", self.subject);
-            return Some(Stay::new(Place::Paused, text).naming([Part::Resume(id)]).since(pause.moments));
+            return Some(
+                Stay::new(Place::Paused, text).naming([RepairPart::Resume(id)]).since(pause.moments),
+            );
         }
         self.case.cluster.is_blocked_by_disk(id).then(|| self.at_disks(NodeSet::only(id)))
     }
@@ -349,7 +353,7 @@ impl Scene<'_> {
             Place::Disk,
             format!("{} waited for the {disks} of {}{took}.", self.subject, names(replicas)),
         )
-        .naming([Part::FastDisks])
+        .naming([RepairPart::FastDisks])
     }
 
     /// The replica knows no leader to which it could redirect the client.
@@ -360,7 +364,7 @@ impl Scene<'_> {
         let how = if is_cut { "was cut off from" } else { "had not heard from" };
         let text = format!("{} waited at {id}, which {how} {leader}, the leader.", self.subject);
         let cut = is_cut.then(|| self.case.cut(leader, id).moments);
-        let stay = Stay::new(Place::NoLeader, text).naming(is_cut.then_some(Part::Heal));
+        let stay = Stay::new(Place::NoLeader, text).naming(is_cut.then_some(RepairPart::Heal));
         stay.since(cut.into_iter().flatten()).and(self.cause())
     }
 
@@ -389,8 +393,8 @@ impl Scene<'_> {
         });
         let Some(end) = end else {
             let (state, named) = match case.is_paused(id) {
-                true => ("was frozen", Part::Resume(id)),
-                false => ("was cut off from the majority", Part::Heal),
+                true => ("was frozen", RepairPart::Resume(id)),
+                false => ("was cut off from the majority", RepairPart::Heal),
             };
             return ((format!("The leader {id} {state}"), Some(named)), self.faults());
         };
@@ -401,8 +405,8 @@ impl Scene<'_> {
             Some(RecordKind::Node(Event::Resigned { .. })) => "had stepped down",
             _ => "had stepped down for a later term",
         };
-        let named =
-            matches!(case.record_kind(end), Some(RecordKind::Crashed { .. })).then_some(Part::Restart(id));
+        let named = matches!(case.record_kind(end), Some(RecordKind::Crashed { .. }))
+            .then_some(RepairPart::Restart(id));
         ((format!("{id} {how}"), named), case.moment(end).into_iter().collect())
     }
 
@@ -484,7 +488,7 @@ impl Scene<'_> {
         let is_backlog = self.diagnosis.cause.kind == CauseKind::Backlog;
         Some(
             Stay::new(Place::Queue, text)
-                .naming([Part::LargeBatches])
+                .naming([RepairPart::LargeBatches])
                 .and(self.cause().filter(|_| !is_backlog)),
         )
     }
@@ -503,7 +507,7 @@ impl Scene<'_> {
 
             if let Some(lost) = self.last_loss(id, reached) {
                 let stay = overdue(&format!("messages were lost, and {id} had to send them again"));
-                let stay = stay.naming([Part::EndLoss]).since(case.moment(lost));
+                let stay = stay.naming([RepairPart::EndLoss]).since(case.moment(lost));
                 return stay.and(self.fault_sentence().or_else(|| self.cause()));
             }
             if let Some(took) = self.longest_delay(id, reached) {
@@ -580,9 +584,9 @@ impl Scene<'_> {
             |&one: &NodeId| leader.progress(one).is_none_or(|one| one.matched < leader.commit_index());
 
         let states = [
-            (down, "down".to_owned(), down.iter().map(Part::Restart).collect()),
-            (frozen, "frozen".to_owned(), frozen.iter().map(Part::Resume).collect()),
-            (new.without(reached), format!("cut off from {id}, the leader"), vec![Part::Heal]),
+            (down, "down".to_owned(), down.iter().map(RepairPart::Restart).collect()),
+            (frozen, "frozen".to_owned(), frozen.iter().map(RepairPart::Resume).collect()),
+            (new.without(reached), format!("cut off from {id}, the leader"), vec![RepairPart::Heal]),
             (new.iter().filter(is_behind).collect(), "still catching up".to_owned(), Vec::new()),
             (new, "catching up too slowly".to_owned(), Vec::new()),
         ];
@@ -609,18 +613,18 @@ impl Scene<'_> {
 
         let setting = match cause.kind {
             CauseKind::SlowVotes | CauseKind::SimilarTimeouts | CauseKind::Latency => {
-                Some(Part::ElectionTimeout(self.diagnosis.timeout().0))
+                Some(RepairPart::ElectionTimeout(self.diagnosis.timeout().0))
             }
-            CauseKind::Backlog => Some(Part::LargeBatches),
+            CauseKind::Backlog => Some(RepairPart::LargeBatches),
             _ => None,
         };
-        Some(Remark::new(text, Part::ending(cause.faults).into_iter().chain(setting)))
+        Some(Remark::new(text, RepairPart::ending(cause.faults).into_iter().chain(setting)))
     }
 
     fn fault_sentence(&self) -> Option<Remark> {
         let faults = self.diagnosis.cause.faults;
         let words = self.diagnosis.fault_words(faults, Tense::Past);
-        (!words.is_empty()).then(|| Remark::new(sentence(&words), Part::ending(faults)))
+        (!words.is_empty()).then(|| Remark::new(sentence(&words), RepairPart::ending(faults)))
     }
 
     /// The crashes, freezes and cuts that are in force.
@@ -639,17 +643,17 @@ impl Scene<'_> {
 }
 
 /// The clause for what has ended an attempt or a leadership, and the repair of the fault that it names.
-pub(super) type End = (String, Option<Part>);
+pub(super) type End = (String, Option<RepairPart>);
 
 /// Why a message of this attempt did not arrive.
 fn stopped_by(how: MessageOutcome, operation: &ClientOperation, &Attempt { to, .. }: &Attempt) -> End {
     let client = operation.client;
     match how {
         MessageOutcome::Down => {
-            (format!("The request went to {to}, which was down"), Some(Part::Restart(to)))
+            (format!("The request went to {to}, which was down"), Some(RepairPart::Restart(to)))
         }
-        MessageOutcome::Cut => (format!("{client} was cut off from {to}"), Some(Part::Heal)),
-        _ => (format!("A message between {client} and {to} was dropped"), Some(Part::EndLoss)),
+        MessageOutcome::Cut => (format!("{client} was cut off from {to}"), Some(RepairPart::Heal)),
+        _ => (format!("A message between {client} and {to} was dropped"), Some(RepairPart::EndLoss)),
     }
 }
 

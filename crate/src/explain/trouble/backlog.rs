@@ -5,7 +5,7 @@ use crate::explain::evidence::timing::{Span, Timing, ms};
 use crate::raft::{AppendRefusal, Event, Micros, Node, ReadWay};
 use crate::sim::RecordKind;
 
-use super::part::Part;
+use super::part::RepairPart;
 
 const SECOND: Micros = Micros::from_millis(1_000);
 
@@ -97,7 +97,7 @@ pub(crate) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     let reorders = trip.min < trip.max && !case.cluster.transport().network.keeps_order();
 
     // Repairing a log after a fault takes a few rejections for each follower.
-    let (keep_order, end_loss) = ("make links keep order (network.ordered)", Part::EndLoss.words());
+    let (keep_order, end_loss) = ("make links keep order (network.ordered)", RepairPart::EndLoss.words());
     let (cause, remedy) = match (reorders, is_lossy) {
         _ if rejections < 5 * timing.replicas.len() => return None,
         (true, false) => ("overtake each other", keep_order.to_owned()),

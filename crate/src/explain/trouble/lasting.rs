@@ -11,7 +11,7 @@ use crate::sim::RecordKind;
 use super::backlog;
 use super::cause::CauseKind;
 use super::diagnosis::Diagnosis;
-use super::part::Part;
+use super::part::RepairPart;
 
 /// A single fault rarely leads to this many new leaders.
 const MANY_LEADERS: usize = 3;
@@ -182,7 +182,7 @@ pub(crate) fn repeating_faults(case: Case<'_>) -> Option<String> {
 
     (leaders >= MANY_LEADERS).then(|| format!(
         "Faults repeat faster than the cluster recovers: {leaders} leaders were elected during this outage, and none has served a request. To end this, {}.",
-        Part::StopFaults.words()
+        RepairPart::StopFaults.words()
     ))
 }
 

@@ -7,7 +7,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 
 /// One part of a repair, in the order in which they are carried out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+pub(crate) enum RepairPart {
     StopFaults,
     Restart(NodeId),
     Resume(NodeId),
@@ -18,7 +18,7 @@ pub(crate) enum Part {
     ElectionTimeout(Micros),
 }
 
-impl Part {
+impl RepairPart {
     /// A verb for a part that names a replica, and otherwise the whole step.
     pub(crate) const fn words(self) -> &'static str {
         match self {
@@ -56,8 +56,8 @@ pub(super) const RESTART: &str = "restart";
 pub(super) const UNFREEZE: &str = "unfreeze";
 
 /// "restart S1 and S2", "heal the links".
-pub(crate) fn steps(parts: &[Part]) -> Vec<String> {
-    let word = |(part, replicas): (Part, NodeSet)| match replicas.is_empty() {
+pub(crate) fn steps(parts: &[RepairPart]) -> Vec<String> {
+    let word = |(part, replicas): (RepairPart, NodeSet)| match replicas.is_empty() {
         true => part.words().to_owned(),
         false => format!("{} {}", part.words(), names(replicas)),
     };
@@ -65,20 +65,20 @@ pub(crate) fn steps(parts: &[Part]) -> Vec<String> {
 }
 
 /// The faults that these parts end: "S1 and S2 were down, and some links were cut".
-pub(crate) fn faults(parts: &[Part], tense: Tense) -> String {
+pub(crate) fn faults(parts: &[RepairPart], tense: Tense) -> String {
     let (is, are) = (tense.of("is", "was"), tense.of("are", "were"));
 
-    let word = |(part, replicas): (Part, NodeSet)| {
+    let word = |(part, replicas): (RepairPart, NodeSet)| {
         let (who, verb) = (names(replicas), if replicas.len() == 1 { is } else { are });
         match part {
-            Part::StopFaults => format!("faults {} repeating", tense.of("keep", "kept")),
-            Part::Restart(_) => format!("{who} {verb} down"),
-            Part::Resume(_) => format!("{who} {verb} frozen"),
-            Part::Heal => format!("some links {are} cut"),
-            Part::EndLoss => format!("the network {is} losing messages"),
-            Part::FastDisks => format!("disk writes {are} slow"),
-            Part::LargeBatches => format!("the leader {} a backlog", tense.of("has", "had")),
-            Part::ElectionTimeout(_) => {
+            RepairPart::StopFaults => format!("faults {} repeating", tense.of("keep", "kept")),
+            RepairPart::Restart(_) => format!("{who} {verb} down"),
+            RepairPart::Resume(_) => format!("{who} {verb} frozen"),
+            RepairPart::Heal => format!("some links {are} cut"),
+            RepairPart::EndLoss => format!("the network {is} losing messages"),
+            RepairPart::FastDisks => format!("disk writes {are} slow"),
+            RepairPart::LargeBatches => format!("the leader {} a backlog", tense.of("has", "had")),
+            RepairPart::ElectionTimeout(_) => {
                 format!("the election timeout {} elections unreliable", tense.of("makes", "made"))
             }
         }
@@ -87,20 +87,20 @@ pub(crate) fn faults(parts: &[Part], tense: Tense) -> String {
 }
 
 /// One part for all restarts, one for all frozen replicas, each with its replicas, and then the other parts.
-fn grouped(parts: &[Part]) -> Vec<(Part, NodeSet)> {
+fn grouped(parts: &[RepairPart]) -> Vec<(RepairPart, NodeSet)> {
     let (mut restarted, mut resumed) = (NodeSet::default(), NodeSet::default());
     let mut others = Vec::new();
 
     for &part in parts {
         match part {
-            Part::Restart(id) => drop(restarted.insert(id)),
-            Part::Resume(id) => drop(resumed.insert(id)),
+            RepairPart::Restart(id) => drop(restarted.insert(id)),
+            RepairPart::Resume(id) => drop(resumed.insert(id)),
             _ => others.push((part, NodeSet::default())),
         }
     }
 
-    let restarts = restarted.iter().next().map(|first| (Part::Restart(first), restarted));
-    let resumes = resumed.iter().next().map(|first| (Part::Resume(first), resumed));
+    let restarts = restarted.iter().next().map(|first| (RepairPart::Restart(first), restarted));
+    let resumes = resumed.iter().next().map(|first| (RepairPart::Resume(first), resumed));
     restarts.into_iter().chain(resumes).chain(others).collect()
 }
 

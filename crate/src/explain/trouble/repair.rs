@@ -9,7 +9,7 @@ use crate::raft::{Configuration, NodeId, NodeSet};
 
 use super::diagnosis::Diagnosis;
 use super::forecast::{Fix, Forecast, ForecastOutcome};
-use super::part::{self, Part, RESTART, UNFREEZE};
+use super::part::{self, RESTART, RepairPart, UNFREEZE};
 use super::waiting::Unanswered;
 
 /// What to do about a missing majority.
@@ -52,10 +52,10 @@ impl Repair {
     #[inline(never)]
     pub(crate) fn words(&self) -> String {
         let Fix { started, heals, ends_loss } = self.required;
-        let mut parts: Vec<Part> = started.within(self.down).iter().map(Part::Restart).collect();
-        parts.extend(started.without(self.down).iter().map(Part::Resume));
-        parts.extend(heals.then_some(Part::Heal));
-        parts.extend(ends_loss.then_some(Part::EndLoss));
+        let mut parts: Vec<RepairPart> = started.within(self.down).iter().map(RepairPart::Restart).collect();
+        parts.extend(started.without(self.down).iter().map(RepairPart::Resume));
+        parts.extend(heals.then_some(RepairPart::Heal));
+        parts.extend(ends_loss.then_some(RepairPart::EndLoss));
 
         let mut steps = part::steps(&parts);
         steps.extend((self.count > 0).then(|| self.choice_words()));

@@ -15,7 +15,7 @@ use super::backlog;
 use super::cause::CauseKind::*;
 use super::cause::{Cause, CauseRank, Wait, WaitKind};
 use super::diagnosis::Diagnosis;
-use super::part::{self, Part};
+use super::part::{self, RepairPart};
 use super::repair::{self, Repair};
 use super::waiting::is_delayed_now;
 
@@ -208,7 +208,7 @@ impl<'a> Diagnosis<'a> {
 
         // A replica that refuses to start gets a note of its own.
         let down = faults.down.iter().filter(|&id| self.case.refuses(id).is_none()).collect();
-        let steps = part::steps(&Part::ending(Faults { down, ..faults }));
+        let steps = part::steps(&RepairPart::ending(Faults { down, ..faults }));
         (!steps.is_empty()).then(|| part::to_end_this(&steps))
     }
 

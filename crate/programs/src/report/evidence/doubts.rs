@@ -8,7 +8,7 @@ use crate::observe::visibility::Need;
 
 use crate::raft::NodeId;
 use crate::rules::bugs::KeptConflict;
-use crate::rules::description::Part;
+use crate::rules::description::RaftPart;
 use crate::rules::finding::{Explanation, Finding, Kind, MissedPut};
 use crate::rules::kind::CHECK_AND_REPLACE;
 use crate::sim::Address;
@@ -115,7 +115,7 @@ fn surfaced(reason: &str) -> Doubt {
 
 /// The line has changed the log or the commit index for a request that its handler had to reject.
 fn obeys_old_leader(past: &Past<'_>, finding: &Finding, moment: usize) -> Option<Doubt> {
-    let is_about_log = finding.kind.describe().part == Some(Part::Logs);
+    let is_about_log = finding.kind.describe().part == Some(RaftPart::Logs);
     if !is_about_log || !matches!(past.records[moment].what, Happening::Changes(_)) {
         return None;
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::engine::message::{Answer, Content};
 use crate::engine::process::SourceLocation;
-use crate::observe::journal::{Change, Happening, Part, Record};
+use crate::observe::journal::{Change, Happening, Record, StatePart};
 use crate::observe::naming::deciding_line;
 use crate::observe::state::{State, common_prefix};
 use crate::observe::variables::PeerIndex;
@@ -31,14 +31,14 @@ fn passes(line: &Option<Rc<SourceLocation>>, place: &SourceLocation) -> bool {
 }
 
 /// The parts of the state that this line has changed.
-fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &SourceLocation) -> Vec<Part> {
+fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &SourceLocation) -> Vec<StatePart> {
     let (before, after) = (past.state(past.records[position].process, position), &change.after);
-    let differs = |part: Part| match part {
-        Part::Term => before.term != after.term,
-        Part::Role => before.leads != after.leads,
-        Part::Vote => before.vote != after.vote,
-        Part::Log => change.touches(change.unchanged + 1),
-        Part::Commit => before.commit != after.commit,
+    let differs = |part: StatePart| match part {
+        StatePart::Term => before.term != after.term,
+        StatePart::Role => before.leads != after.leads,
+        StatePart::Vote => before.vote != after.vote,
+        StatePart::Log => change.touches(change.unchanged + 1),
+        StatePart::Commit => before.commit != after.commit,
     };
     let of_line = change.lines.iter().filter(|(_, line)| line.as_deref() == Some(place));
     let mut parts = Vec::from_iter(of_line.map(|&(part, _)| part).filter(|&part| differs(part)));
@@ -115,7 +115,7 @@ pub fn of_finding(past: &Past<'_>, finding: &Finding, subject: &Subject, end: us
     let sets_role = |&nth: &usize| {
         let Happening::Changes(change) = &past.records[nth].what else { return false };
         matches!(finding.kind, Kind::NoMajority { .. })
-            && change.lines.contains(&(Part::Role, finding.place.clone()))
+            && change.lines.contains(&(StatePart::Role, finding.place.clone()))
     };
     let found = positions.clone().find(ran).or_else(|| positions.find(sets_role));
 
@@ -236,7 +236,7 @@ fn lines_of_log(past: &Past<'_>, positions: std::ops::Range<usize>, place: &Sour
         Happening::Changes(change) if change.touches(change.unchanged + 1) => Some(change),
         _ => None,
     });
-    let lines = changes.flat_map(|change| &change.lines).filter(|(part, _)| *part == Part::Log);
+    let lines = changes.flat_map(|change| &change.lines).filter(|(part, _)| *part == StatePart::Log);
     let places = lines.filter_map(|(_, line)| line.as_deref()).filter(|one| one.file == place.file);
     BTreeSet::from_iter(places.map(|one| one.line)).into_iter().collect()
 }
@@ -246,10 +246,10 @@ fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subje
     match what {
         Happening::Changes(change) => {
             let (before, after) = (past.state(*process, moment), &change.after);
-            let describe = |part: Part| {
+            let describe = |part: StatePart| {
                 let [was, is] = [before, after].map(|state| value_of(past, part, state, change.unchanged));
                 // A new term has cleared the old vote at another line.
-                if part == Part::Vote && before.term != after.term {
+                if part == StatePart::Vote && before.term != after.term {
                     return format!("{} is now {is}", name_of(part, after));
                 }
                 format!("{} was {was}, is {is}", name_of(part, after))
@@ -286,29 +286,33 @@ fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subje
     }
 }
 
-const fn name_of(part: Part, state: &State) -> &'static str {
+const fn name_of(part: StatePart, state: &State) -> &'static str {
     match part {
-        Part::Term => "term",
-        Part::Role => "role",
-        Part::Vote if state.is_vote_flag => "vote",
-        Part::Vote => "votedFor",
-        Part::Log => "log",
-        Part::Commit => "commitIndex",
+        StatePart::Term => "term",
+        StatePart::Role => "role",
+        StatePart::Vote if state.is_vote_flag => "vote",
+        StatePart::Vote => "votedFor",
+        StatePart::Log => "log",
+        StatePart::Commit => "commitIndex",
     }
 }
 
-fn value_of(past: &Past<'_>, part: Part, state: &State, unchanged: usize) -> String {
+fn value_of(past: &Past<'_>, part: StatePart, state: &State, unchanged: usize) -> String {
     match part {
-        Part::Term => state.term.map_or_else(|| "unknown".into(), |term| term.to_string()),
-        Part::Role => if state.leads { "leader" } else { "not leader" }.into(),
-        Part::Vote if state.is_vote_flag => if state.vote.is_some() { "given" } else { "not given" }.into(),
-        Part::Vote => match state.vote {
+        StatePart::Term => state.term.map_or_else(|| "unknown".into(), |term| term.to_string()),
+        StatePart::Role => if state.leads { "leader" } else { "not leader" }.into(),
+        StatePart::Vote if state.is_vote_flag => {
+            if state.vote.is_some() { "given" } else { "not given" }.into()
+        }
+        StatePart::Vote => match state.vote {
             Some(id) if id.index() < past.names.replicas.len() => past.names.of(id).into(),
             Some(id) => id.0.to_string(),
             None => "nobody".into(),
         },
-        Part::Log => values::log(past, state, unchanged),
-        Part::Commit => state.own_commit_index().map_or_else(|| "not set".into(), |index| index.to_string()),
+        StatePart::Log => values::log(past, state, unchanged),
+        StatePart::Commit => {
+            state.own_commit_index().map_or_else(|| "not set".into(), |index| index.to_string())
+        }
     }
 }
 
@@ -320,15 +324,16 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
     let before = if before.term.is_none() { &after } else { &before };
     let unchanged = common_prefix(&before.log, &after.log);
     let parts = [
-        (Part::Term, Need::TERM),
-        (Part::Role, Need::ROLE),
-        (Part::Vote, Need::VOTE),
-        (Part::Commit, Need::COMMIT),
-        (Part::Log, Need::LOG),
+        (StatePart::Term, Need::TERM),
+        (StatePart::Role, Need::ROLE),
+        (StatePart::Vote, Need::VOTE),
+        (StatePart::Commit, Need::COMMIT),
+        (StatePart::Log, Need::LOG),
     ];
-    let describe = |&(part, _): &(Part, Need)| {
+    let describe = |&(part, _): &(StatePart, Need)| {
         let [was, is] = [before, &after].map(|state| value_of(past, part, state, unchanged));
-        let name = if part == Part::Role { String::new() } else { format!("{} ", name_of(part, &after)) };
+        let name =
+            if part == StatePart::Role { String::new() } else { format!("{} ", name_of(part, &after)) };
         name + &changed(&was, &is)
     };
     let sees_log = past.sees_logs(end);
