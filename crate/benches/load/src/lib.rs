@@ -7,7 +7,7 @@ mod commands;
 #[cfg(not(target_arch = "wasm32"))]
 mod native;
 #[cfg(target_arch = "wasm32")]
-#[path = "../../../src/wasm/room.rs"]
+#[path = "../../../src/wasm/bridge/room.rs"]
 mod room;
 #[cfg(target_arch = "wasm32")]
 mod wasm;

@@ -6,8 +6,8 @@ use tsify::Tsify;
 use crate::explain::words::{outcome_text, request_text};
 use crate::kv::Op;
 use crate::sim::{ClientId, ClientOperation};
-use crate::wasm::measurement::has_load;
-use crate::wasm::simulation::RunMoment;
+use crate::wasm::panels::measurement::has_load;
+use crate::wasm::run::simulation::RunMoment;
 
 use super::outcome_name;
 use super::values::{MissedView, stale};

@@ -10,8 +10,8 @@ use crate::explain::words::label;
 use crate::kv::{Op, Text};
 use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role};
 use crate::sim::{Address, Cluster, Record, RecordKind, Replica};
-use crate::wasm::packed::time;
-use crate::wasm::simulation::RunMoment;
+use crate::wasm::bridge::packed::time;
+use crate::wasm::run::simulation::RunMoment;
 
 use super::clients::ClientView;
 use super::quorums::{DenialView, Denials, LeaderView, TallyView};

@@ -5,7 +5,7 @@ use tsify::Tsify;
 
 use crate::raft::{Event, Node, NodeId, NodeSet, Role, Rule, Term, VoteRefusal, majority_of};
 use crate::sim::{Cluster, Replica};
-use crate::wasm::packed::number;
+use crate::wasm::bridge::packed::number;
 
 /// Votes among one set of voters.
 #[derive(Serialize, Tsify)]

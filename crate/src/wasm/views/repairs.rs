@@ -8,7 +8,7 @@ use crate::raft::{
     AppendRefusal, Entry, Event, LogIndex, Message, Micros, Node, NodeId, NodeSet, Pace, Term,
 };
 use crate::sim::{Address, Body, Cluster};
-use crate::wasm::packed::{number, time};
+use crate::wasm::bridge::packed::{number, time};
 
 /// How many removed entries are kept to be shown.
 const MAX_REMOVED: usize = 24;

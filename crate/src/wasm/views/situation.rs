@@ -13,9 +13,9 @@ use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
 use crate::sim::{Address, Body, ClientOperation, Cluster, Record, RecordKind, Reply, Trace, Wait};
-use crate::wasm::convert::shown;
-use crate::wasm::packed::number;
-use crate::wasm::simulation::Simulation;
+use crate::wasm::bridge::convert::shown;
+use crate::wasm::bridge::packed::number;
+use crate::wasm::run::simulation::Simulation;
 
 use super::retries::{RetryKind, has_retries};
 

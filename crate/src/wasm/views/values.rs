@@ -7,8 +7,8 @@ use crate::explain::words::{label, reply_text, request_text};
 use crate::kv::{Op, Text};
 use crate::raft::{Micros, Node, NodeId, Role};
 use crate::sim::{Address, Body, ClientId, ClientOperation, Cluster, Envelope, Replica, Reply};
-use crate::wasm::packed::number;
-use crate::wasm::simulation::RunMoment;
+use crate::wasm::bridge::packed::number;
+use crate::wasm::run::simulation::RunMoment;
 
 use super::stores::{key_count, set_pairs};
 
