@@ -2,8 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use super::log::{Entries, Entry};
-use super::types::LogIndex;
+use crate::raft::types::LogIndex;
+
+use super::{Entries, Entry};
 
 /// A batch of this size is kept as it is. A smaller one costs less to copy than to search for, and a larger one would
 /// keep too many compacted entries in memory.
@@ -166,8 +167,8 @@ fn offset(before: LogIndex, index: LogIndex) -> usize {
 mod tests {
     use proptest::prelude::*;
 
-    use super::super::log::Payload;
-    use super::super::types::Term;
+    use crate::raft::{Payload, Term};
+
     use super::*;
 
     #[derive(Clone, Debug)]
