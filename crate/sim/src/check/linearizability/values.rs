@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::fnv;
 use crate::kv::Text;
 
 use super::Model;
@@ -50,7 +51,7 @@ struct StoredValue {
 
 impl StoredValue {
     fn whole(text: &Text) -> Self {
-        Self { before: None, tail: text.clone(), length: text.len(), hash: hash(HASH_OF_NOTHING, text) }
+        Self { before: None, tail: text.clone(), length: text.len(), hash: fnv::hash(text.as_bytes()) }
     }
 }
 
@@ -106,7 +107,7 @@ impl Values {
         }
         let tail = self.pieces[piece.0 as usize].clone();
         let before = &self.stored[value.0 as usize];
-        let (length, hash) = (before.length + tail.len(), hash(before.hash, &tail));
+        let (length, hash) = (before.length + tail.len(), fnv::extend(before.hash, tail.as_bytes()));
         let number = self.number(StoredValue { before: Some(value), tail, length, hash });
         self.appended.insert((value, piece), number);
         number
@@ -151,13 +152,6 @@ impl Values {
         let before = |value: &&StoredValue| value.before.map(|before| &self.stored[before.0 as usize]);
         std::iter::successors(Some(value), before).flat_map(|value| value.tail.bytes().rev())
     }
-}
-
-const HASH_OF_NOTHING: u64 = 0xcbf2_9ce4_8422_2325;
-
-/// FNV-1a. It goes byte by byte, so the hash of a value can be continued with that of an appended piece.
-fn hash(before: u64, text: &str) -> u64 {
-    text.bytes().fold(before, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 #[cfg(test)]
