@@ -5,6 +5,9 @@ use std::cell::Cell;
 use crate::panics::ensure;
 
 /// One stream of the generator SplitMix64 (Steele, Lea and Flood, 2014).
+///
+/// It also draws the faults of `faults()`, and a pinned revision keeps the run that a seed gives. So `oorandom`, which
+/// gives other numbers, cannot replace it.
 #[derive(Debug)]
 pub(crate) struct Random(Cell<u64>);
 
