@@ -30,6 +30,8 @@ pub(crate) struct Behavior {
     pub records_sessions_once: bool,
     /// No two clients share a session, so a command whose answer the store has dropped is a late copy.
     pub has_unique_sessions: bool,
+    /// By default, a comparison moves the run's setup to 0 ms.
+    pub compares_setup_first: bool,
 }
 
 impl Revision {
@@ -54,6 +56,12 @@ impl Revision {
         self.0
     }
 
+    /// Whether a comparison moves the run's setup to 0 ms by default.
+    #[must_use]
+    pub const fn compares_setup_first(self) -> bool {
+        self.behavior().compares_setup_first
+    }
+
     /// The first revision of each correction. Nothing else in the simulation reads a revision.
     pub(crate) const fn behavior(self) -> Behavior {
         let Self(number) = self;
@@ -72,6 +80,7 @@ impl Revision {
             removes_empty_values: number >= 6,
             records_sessions_once: number >= 6,
             has_unique_sessions: true,
+            compares_setup_first: number >= 2,
         }
     }
 }
