@@ -49,7 +49,7 @@ const ORDERED = {
   teach: {
     map: 'src/grading/README.md',
     folders: [
-      ...['salts', 'own-task', 'assignment', 'write', 'ask', 'submissions'],
+      ...['salts', 'own-task', 'assignment', 'write', 'question-editor', 'submissions'],
       ...['ready', 'marking', 'feedback', 'class-table', 'task-picker', TOP],
     ],
     top: ['teach', 'set-up-part', 'submissions-part', 'write-part'],

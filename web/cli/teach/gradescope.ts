@@ -196,8 +196,9 @@ async function automaticShares(own: readonly string[]): Promise<Map<string, numb
 
   const shares = new Map<string, number>();
   for (const exercise of withQuestions) {
-    const { id, sheet } = open_exercise({ exercise });
-    if (sheet) shares.set(id, automaticShare([...sheet.asks, { kind: 'goal', points: sheet.goalPoints }]));
+    const { id, questions } = open_exercise({ exercise });
+    if (questions)
+      shares.set(id, automaticShare([...questions.list, { kind: 'goal', points: questions.goalPoints }]));
   }
   return shares;
 }

@@ -1,11 +1,11 @@
 /** A teacher's answer keys in words, for the feedback from the page and from `verify`. */
 import { describeAction } from '../engine/words/describe-action';
-import type { AnswerKeys, AskView } from '../engine/protocol/exercise-protocol';
+import type { AnswerKeys, TeacherQuestion } from '../engine/protocol/exercise-protocol';
 import { rightAnswerOf } from './right-answer';
 
 export interface Explanation {
   /** Absent for the goal. */
-  ask?: AskView;
+  question?: TeacherQuestion;
   /** The right answer, or a written question's model answer. */
   answer?: string | undefined;
   reason?: string | undefined;
@@ -21,19 +21,19 @@ export type Explanations = ReadonlyMap<string, Explanation>;
 export const GOAL_ID = 'goal';
 
 interface Questions {
-  asks: readonly AskView[];
+  list: readonly TeacherQuestion[];
   goalPosition: number;
 }
 
-const NO_QUESTIONS: Questions = { asks: [], goalPosition: 0 };
+const NO_QUESTIONS: Questions = { list: [], goalPosition: 0 };
 
-export function explanationsIn(keys: AnswerKeys, sheet?: Questions | null): Map<string, Explanation> {
-  const { asks, goalPosition } = sheet ?? NO_QUESTIONS;
+export function explanationsIn(keys: AnswerKeys, questions?: Questions | null): Map<string, Explanation> {
+  const { list, goalPosition } = questions ?? NO_QUESTIONS;
   const keyOf = (id: string) => keys.asks.find((key) => key.id === id);
 
-  const items = asks.map((ask): [string, Explanation] => {
-    const key = keyOf(ask.id);
-    return [ask.id, { ask, answer: key && rightAnswerOf(ask, key), reason: key?.reason }];
+  const items = list.map((question): [string, Explanation] => {
+    const key = keyOf(question.id);
+    return [question.id, { question, answer: key && rightAnswerOf(question, key), reason: key?.reason }];
   });
 
   const goal = { reason: keyOf(GOAL_ID)?.reason, steps: keys.solution && stepsOf(keys.solution) };
@@ -41,8 +41,8 @@ export function explanationsIn(keys: AnswerKeys, sheet?: Questions | null): Map<
   return new Map(items);
 }
 
-export const answerLabel = ({ ask }: Explanation): string =>
-  ask?.kind === 'written' ? 'Model answer' : 'Right answer';
+export const answerLabel = ({ question }: Explanation): string =>
+  question?.kind === 'written' ? 'Model answer' : 'Right answer';
 
 const time = (ms: number): string => `${ms.toLocaleString('en-US')} ms`;
 

@@ -1,8 +1,8 @@
 /** An answer key in words, for practice and for feedback. */
-import type { AnswerKey, AskView } from '../engine/protocol/exercise-protocol';
+import type { AnswerKey, TeacherQuestion } from '../engine/protocol/exercise-protocol';
 
 /** For a written question, this is its model answer, which may be empty. */
-export function rightAnswerOf({ kind, choices, unit }: AskView, key: AnswerKey): string {
+export function rightAnswerOf({ kind, choices, unit }: TeacherQuestion, key: AnswerKey): string {
   switch (kind) {
     case 'choice': {
       const right = choices.filter(({ id }) => key.choices?.includes(id));

@@ -111,7 +111,7 @@ const UNGRADED_KEYS = ['$schema', 'title', 'section', 'text', 'hints', 'sealed']
 export function gradedPartsOf(exercise: string): string {
   // Answers name their questions by ID, so the order changes no grade.
   const { asks = [], goal_position: _, ...rest } = JSON.parse(exercise) as Questions;
-  const file = { ...rest, asks: Object.fromEntries(asks.map((ask) => [ask.id, ask])) };
+  const file = { ...rest, asks: Object.fromEntries(asks.map((question) => [question.id, question])) };
 
   const graded = Object.entries(file).filter(([key]) => !UNGRADED_KEYS.includes(key));
   return canonicalJson(Object.fromEntries(graded));

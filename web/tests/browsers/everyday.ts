@@ -128,16 +128,16 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     const link = await she.copiesWith('aside button', 'Copy practice link');
 
     await she.opens(new URL(link).hash);
-    await she.sees('.sheet-question', /Who leads\?/);
+    await she.sees('.task-question', /Who leads\?/);
     await expect.poll(() => she.clock()).toBe(moment);
 
-    await she.clicks('.sheet-question input', 'S1');
+    await she.clicks('.task-question input', 'S1');
     await she.activates('[aria-label="Exercise"] button', 'Check');
-    await she.sees('.sheet-question', /Right/);
+    await she.sees('.task-question', /Right/);
 
-    await she.clicks('.sheet-question input', 'S2');
+    await she.clicks('.task-question input', 'S2');
     await she.activates('[aria-label="Exercise"] button', 'Check');
-    await she.sees('.sheet-question', /Not right/);
+    await she.sees('.task-question', /Not right/);
   });
 
   return test;

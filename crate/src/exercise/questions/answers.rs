@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::exercise::salt::version_of;
 use crate::json::{BadInput, Json, JsonCursor, prose, to_json};
 
-use super::{Ask, AskKind, Questions};
+use super::{Questions, TeacherQuestion, TeacherQuestionKind};
 
 /// In characters.
 pub const LONGEST_WRITTEN: usize = 5_000;
@@ -27,8 +27,11 @@ pub(in crate::exercise) fn read(
             continue;
         };
 
-        let longest =
-            if questions.list[nth].kind == AskKind::Number { LONGEST_NUMBER } else { LONGEST_WRITTEN };
+        let longest = if questions.list[nth].kind == TeacherQuestionKind::Number {
+            LONGEST_NUMBER
+        } else {
+            LONGEST_WRITTEN
+        };
         answers[nth] = prose(object.need("answer")?, longest)?;
     }
     Ok(answers)
@@ -36,12 +39,12 @@ pub(in crate::exercise) fn read(
 
 /// Leaves out ticks for options that no longer exist.
 pub(in crate::exercise) fn write(questions: &Questions, answers: &[String]) -> Json {
-    let entry = |(question, answer): (&Ask, &String)| {
+    let entry = |(question, answer): (&TeacherQuestion, &String)| {
         let text = match question.kind {
-            AskKind::Choice => {
+            TeacherQuestionKind::Choice => {
                 answer.split(' ').filter(|id| question.offers(id)).collect::<Vec<_>>().join(" ")
             }
-            AskKind::Number | AskKind::Written => answer.clone(),
+            TeacherQuestionKind::Number | TeacherQuestionKind::Written => answer.clone(),
         };
         Json::Object(vec![
             ("question".into(), Json::Text(question.id.clone())),
@@ -58,7 +61,8 @@ pub(in crate::exercise) fn asked(questions: &Questions) -> Json {
 
 /// A submission's `versions`, by the question's id. `None` if no question has a version.
 pub(in crate::exercise) fn versions(questions: &Questions) -> Option<Json> {
-    let entry = |question: &Ask| Some((question.id.clone(), Json::Text(question.version.clone()?)));
+    let entry =
+        |question: &TeacherQuestion| Some((question.id.clone(), Json::Text(question.version.clone()?)));
     let entries: Vec<_> = questions.list.iter().filter_map(entry).collect();
     (!entries.is_empty()).then_some(Json::Object(entries))
 }
@@ -72,12 +76,12 @@ pub(in crate::exercise) fn answered_version<'a>(id: &str, submission: &'a Json) 
 }
 
 /// Whether this submission's student had the question, with the same kind, options, unit and version.
-pub(in crate::exercise) fn was_asked(question: &Ask, submission: &Json) -> bool {
+pub(in crate::exercise) fn was_asked(question: &TeacherQuestion, submission: &Json) -> bool {
     matches!(submission.get("asked"), Some(Json::List(seen)) if seen.contains(&Json::Text(version(question))))
 }
 
 /// A digest of what a student could answer. Wording, order and points may change without affecting it.
-pub(super) fn version(question: &Ask) -> String {
+pub(super) fn version(question: &TeacherQuestion) -> String {
     let ids: BTreeSet<&str> = question.choices.iter().map(|choice| choice.id.as_str()).collect();
     let form = to_json(&(&question.id, question.kind, ids, question.several, &question.unit));
     version_of(&(form + question.version.as_deref().unwrap_or_default()))

@@ -11,7 +11,7 @@ use crate::exercise::verdict::{HandInVerdict, PartJudged};
 use crate::json::{Json, JsonCursor, to_json};
 
 use super::keys::{AnswerKey, AnswerKeys};
-use super::{Ask, AskKind, GOAL_ID, Questions, answers};
+use super::{GOAL_ID, Questions, TeacherQuestion, TeacherQuestionKind, answers};
 
 /// Decimals are rarely exact floats, and 0.4 must be within 0.1 of 0.3.
 const ROUNDING: f64 = 1e-9;
@@ -92,7 +92,7 @@ impl Questions {
         };
 
         let keys = self.unseal(exercise, salt);
-        for question in self.list.iter().filter(|question| question.kind != AskKind::Written) {
+        for question in self.list.iter().filter(|question| question.kind != TeacherQuestionKind::Written) {
             let Some(keys) = &keys else {
                 let message = "its answer keys need the assignment's salt, which is missing or different";
                 return Err(Stop(HandInVerdict::WrongSeed, message.into()));
@@ -112,11 +112,11 @@ impl Questions {
         exercise: &str,
         secrets: AssignmentSecrets<'_>,
         answers: &[String],
-        changed: &[&Ask],
+        changed: &[&TeacherQuestion],
         goal: GradedItem,
     ) -> Result<Vec<GradedItem>, Stop> {
         let keys = self.keys_for_grading(exercise, secrets)?;
-        let graded = |(question, answer): (&Ask, &String)| {
+        let graded = |(question, answer): (&TeacherQuestion, &String)| {
             question.grade(answer.trim(), keys.key_for(question), changed.contains(&question))
         };
         let mut items: Vec<_> = self.list.iter().zip(answers).map(graded).collect();
@@ -135,7 +135,8 @@ impl Questions {
         id: &str,
         submission: &Json,
     ) -> Result<Option<GradedItem>, Stop> {
-        let is_meant = |question: &Ask| question.id == id && answers::was_asked(question, submission);
+        let is_meant =
+            |question: &TeacherQuestion| question.id == id && answers::was_asked(question, submission);
         let Some(nth) = self.list.iter().position(is_meant) else { return Ok(None) };
 
         let answers = answers::read(self, JsonCursor::root(submission, "hand-in"))
@@ -167,14 +168,14 @@ impl Questions {
     }
 }
 
-impl Ask {
+impl TeacherQuestion {
     fn grade(&self, text: &str, key: Option<&AnswerKey>, changed: bool) -> GradedItem {
         let mut item = GradedItem {
             id: self.id.clone(),
             kind: match self.kind {
-                AskKind::Choice => GradedKind::Choice,
-                AskKind::Number => GradedKind::Number,
-                AskKind::Written => GradedKind::Written,
+                TeacherQuestionKind::Choice => GradedKind::Choice,
+                TeacherQuestionKind::Number => GradedKind::Number,
+                TeacherQuestionKind::Written => GradedKind::Written,
             },
             says: self.says.clone(),
             points: self.points.value(),
@@ -193,7 +194,7 @@ impl Ask {
         }
 
         let is_right = match self.kind {
-            AskKind::Choice => {
+            TeacherQuestionKind::Choice => {
                 let ticked: BTreeSet<&str> = text.split(' ').collect();
                 let chosen = self.choices.iter().filter(|choice| ticked.contains(choice.id.as_str()));
                 let mut words: Vec<_> = chosen.map(|choice| choice.says.as_str()).collect();
@@ -205,7 +206,7 @@ impl Ask {
                 item.answer_digest = version_of(&to_json(&ticked));
                 key.map(|key| ticked == key.choices.iter().flatten().map(String::as_str).collect())
             }
-            AskKind::Number => {
+            TeacherQuestionKind::Number => {
                 let number = number_in(text, &self.unit);
                 item.not_a_number = number.is_none();
                 item.answer_digest =
@@ -217,7 +218,7 @@ impl Ask {
                 }
                 key.map(|key| number.is_some_and(|number| key.accepts(number)))
             }
-            AskKind::Written => {
+            TeacherQuestionKind::Written => {
                 item.answer_digest = version_of(&text.replace("\r\n", "\n"));
                 item.digest = Some(item.answer_digest.clone());
                 None

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::exercise::salt::Salt;
 use crate::json::{Json, JsonCursor, to_json};
 
-use super::{Ask, AskKind, Questions};
+use super::{Questions, TeacherQuestion, TeacherQuestionKind};
 
 /// Names the cipher and the layout.
 const PREFIX: &str = "v1.";
@@ -59,16 +59,18 @@ pub struct AnswerKey {
 
 impl AnswerKeys {
     /// The key to a choice or number, if a student could match it. Ticking nothing is no answer, so it is no key.
-    pub(in crate::exercise) fn key_for(&self, question: &Ask) -> Option<&AnswerKey> {
+    pub(in crate::exercise) fn key_for(&self, question: &TeacherQuestion) -> Option<&AnswerKey> {
         let key = self.questions.iter().find(|key| key.id == question.id)?;
         let is_usable = match question.kind {
-            AskKind::Choice => {
+            TeacherQuestionKind::Choice => {
                 let ids = key.choices.as_deref()?;
                 let max = if question.several { question.choices.len() } else { 1 };
                 (1..=max).contains(&ids.len()) && ids.iter().all(|id| question.offers(id))
             }
-            AskKind::Number => key.value.is_some() && key.tolerance.is_none_or(|tolerance| tolerance >= 0.0),
-            AskKind::Written => false,
+            TeacherQuestionKind::Number => {
+                key.value.is_some() && key.tolerance.is_none_or(|tolerance| tolerance >= 0.0)
+            }
+            TeacherQuestionKind::Written => false,
         };
         is_usable.then_some(key)
     }
@@ -94,8 +96,8 @@ impl Questions {
             (key.choices, key.value, key.tolerance) = (None, None, None);
         }
 
-        let automatic = self.list.iter().filter(|question| question.kind != AskKind::Written);
-        let room_for = |question: &Ask| {
+        let automatic = self.list.iter().filter(|question| question.kind != TeacherQuestionKind::Written);
+        let room_for = |question: &TeacherQuestion| {
             KEY_BYTES + question.choices.iter().map(|choice| to_json(&choice.id).len() + 1).sum::<usize>()
         };
         (to_json(&rest).len() + automatic.map(room_for).sum::<usize>()).next_multiple_of(BLOCK_BYTES)

@@ -25,7 +25,7 @@ const GOAL_ID: &str = "goal";
 /// An exercise's questions. Most exercises have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Questions {
-    pub list: Vec<Ask>,
+    pub list: Vec<TeacherQuestion>,
     /// Zero without a goal.
     pub goal_points: Points,
     /// How many questions come before the goal.
@@ -36,13 +36,13 @@ pub(super) struct Questions {
 /// One question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub(super) struct Ask {
+pub(super) struct TeacherQuestion {
     pub id: String,
     pub says: String,
     #[cfg_attr(target_arch = "wasm32", tsify(type = "number"))]
     pub points: Points,
-    pub kind: AskKind,
-    pub choices: Vec<AskChoice>,
+    pub kind: TeacherQuestionKind,
+    pub choices: Vec<TeacherQuestionChoice>,
     /// Whether students may tick several choices.
     pub several: bool,
     pub unit: String,
@@ -54,7 +54,7 @@ pub(super) struct Ask {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub(super) enum AskKind {
+pub(super) enum TeacherQuestionKind {
     Choice,
     Number,
     Written,
@@ -62,7 +62,7 @@ pub(super) enum AskKind {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub(super) struct AskChoice {
+pub(super) struct TeacherQuestionChoice {
     pub id: String,
     pub says: String,
 }
@@ -91,7 +91,7 @@ impl Serialize for Points {
 
 impl Questions {
     pub fn read(object: &mut Object<'_>, has_goal: bool) -> Result<Self, BadInput> {
-        let questions = list(object, "asks", MAX_QUESTIONS, Ask::read)?;
+        let questions = list(object, "asks", MAX_QUESTIONS, TeacherQuestion::read)?;
         if !are_unique(questions.iter().map(|question| question.id.as_str()).chain([GOAL_ID])) {
             let message = format!("each question needs a unique id other than \"{GOAL_ID}\"");
             return Err(object.need("asks")?.error(message));
@@ -113,7 +113,7 @@ impl Questions {
     }
 }
 
-impl Ask {
+impl TeacherQuestion {
     fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
         let mut object = cursor.object()?;
         let version = object.read("version", id)?;
@@ -121,7 +121,7 @@ impl Ask {
         let says = words(object.need("says")?, 1_000)?;
         let points = Points::read(object.need("points")?)?;
 
-        let choices = list(&mut object, "choices", MAX_CHOICES, AskChoice::read)?;
+        let choices = list(&mut object, "choices", MAX_CHOICES, TeacherQuestionChoice::read)?;
         let several = object.read("several", JsonCursor::flag)?.unwrap_or_default();
         let is_number = object.read("number", JsonCursor::flag)?.unwrap_or_default();
         let unit = object.read("unit", |cursor| prose(cursor, 30))?.unwrap_or_default();
@@ -129,9 +129,9 @@ impl Ask {
         object.finish()?;
 
         let kind = match (choices.len(), is_number, is_written) {
-            (2.., false, false) => AskKind::Choice,
-            (0, true, false) => AskKind::Number,
-            (0, false, true) => AskKind::Written,
+            (2.., false, false) => TeacherQuestionKind::Choice,
+            (0, true, false) => TeacherQuestionKind::Number,
+            (0, false, true) => TeacherQuestionKind::Written,
             _ => {
                 let message =
                     "it needs exactly one of \"choices\" (at least two), \"number\" and \"written\"";
@@ -150,7 +150,7 @@ impl Ask {
     }
 }
 
-impl AskChoice {
+impl TeacherQuestionChoice {
     fn read(cursor: JsonCursor<'_>) -> Result<Self, BadInput> {
         let mut object = cursor.object()?;
         let choice = Self { id: id(object.need("id")?)?, says: words(object.need("says")?, 500)? };

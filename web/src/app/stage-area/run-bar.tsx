@@ -38,7 +38,8 @@ const ContinueLink = onDemand(() => import('../../lessons/path/continue-link').t
 const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
 const search = async () =>
   (await importOrNotify(() => import('../../search/failure-search')))?.openSearch('random');
-const askAboutThis = async () => (await importOrNotify(() => import('../../teach/ask/open')))?.askAboutThis();
+const askAboutThis = async () =>
+  (await importOrNotify(() => import('../../teach/question-editor/open')))?.askAboutThis();
 const present = async () =>
   (await importOrNotify(() => import('../../panels/presenter/presenter')))?.togglePresenter();
 

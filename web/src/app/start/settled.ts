@@ -20,7 +20,7 @@ const OFFLINE_DELAY = 2000;
 /** The sessionStorage key of the open workbench's name. */
 const OPEN_WORKBENCH = 'raft-playground.workbench';
 
-const taskEditor = () => importOrNotify(() => import('../../teach/ask/open'));
+const taskEditor = () => importOrNotify(() => import('../../teach/question-editor/open'));
 const failureSearch = () => importOrNotify(() => import('../../search/failure-search'));
 
 const showEditor = async () => (await taskEditor())?.showEditor();

@@ -4,7 +4,7 @@ import type * as Core from '../pkg/raft_playground';
 export type {
   AnswerKey,
   AnswerKeys,
-  Ask as AskView,
+  TeacherQuestion,
   AttemptProgress,
   Done,
   ExerciseSummary,
@@ -14,7 +14,7 @@ export type {
   Judgement,
   OpenExercise,
   Readiness,
-  SheetView,
+  QuestionsView,
   TimedAction,
   Tuned,
   TuneSwitch,

@@ -20,7 +20,8 @@ export async function exerciseFeedback(exercise: string, opened: OpenExercise, s
     const blocks: Block[] = [];
     if (result && !result.items) {
       const submission = await sources.textOfFile(result.file);
-      const { lines } = answerIn(submission, JSON.stringify({ ...opened.predict, ...opened.sheet }));
+      const exerciseFile = JSON.stringify({ ...opened.predict, asks: opened.questions?.list });
+      const { lines } = answerIn(submission, exerciseFile);
       blocks.push(...labeledList('Your answer', code(lines.map(([label, value]) => `${label}: ${value}`))));
       if (sources.showsAnswers)
         blocks.push(
@@ -100,15 +101,15 @@ async function textBlocks(text: string, core: Core): Promise<Block[]> {
 
 async function explanationsOf(
   exercise: string,
-  { title, sheet }: OpenExercise,
+  { title, questions }: OpenExercise,
   sources: Sources,
 ): Promise<Explanations> {
-  if (!sources.showsAnswers || !sheet) return new Map();
+  if (!sources.showsAnswers || !questions) return new Map();
 
   const keys = answerOf(await inquire(sources.core, { ask: 'unseal', exercise, salts: [...sources.salts] }));
   if (keys === null) throw new Error(`the answers to “${title}” need its salt`);
 
-  const explanations = explanationsIn(keys, sheet);
+  const explanations = explanationsIn(keys, questions);
   const goal = explanations.get(GOAL_ID);
   if (goal?.steps) goal.link = await sources.practiceLink?.(exercise, title, keys);
   return explanations;

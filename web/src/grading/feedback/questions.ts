@@ -59,9 +59,9 @@ function questionPart(nth: number, says: string, below: Block[]): Block & { kind
 /** For a task that has only a goal, or that the student did not answer. */
 export function answersAlone(explanations: Explanations): Block[] {
   const all = [...explanations.values()];
-  if (!all.some(({ ask }) => ask)) return explanationBlocks(all[0]);
+  if (!all.some(({ question }) => question)) return explanationBlocks(all[0]);
 
-  return all.map((one, nth) => questionPart(nth, one.ask?.says ?? GOAL, explanationBlocks(one)));
+  return all.map((one, nth) => questionPart(nth, one.question?.says ?? GOAL, explanationBlocks(one)));
 }
 
 function explanationBlocks(explanation: Explanation = {}): Block[] {

@@ -10,7 +10,7 @@ import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { solve } from '../state/progress';
 import { assignmentOf } from './owner';
 import { judgeAnswer, scored } from './score';
-import { questionIdsOf, withLatestGiven } from './sheet';
+import { questionIdsOf, withLatestGiven } from './questions';
 import { answerIn, answerOf, nameIn, recordOf, replaceAnswer, updateRecord, type Answer } from './store';
 import { answerKey, answerPrefix, hidesRule, isSameTag, needsName, type Answerable } from './task';
 

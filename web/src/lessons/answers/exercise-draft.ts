@@ -57,7 +57,7 @@ export const storedDraft = (task: Answerable): ExerciseDraft | null => draftIn(r
 /** A submitted prediction opens locked, because its run has been seen. */
 export function submittedDraft(task: Answerable): ExerciseDraft | null {
   const draft = draftIn(answerOf(task)?.text);
-  // The answers to a teacher's own questions have no draft: see `sheet.ts`.
+  // The answers to a teacher's own questions have no draft: see `questions.ts`.
   if (task.kind === 'schedule') delete draft?.answers;
 
   return draft && { ...draft, revealed: task.kind === 'predict' };

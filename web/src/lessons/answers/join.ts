@@ -14,7 +14,7 @@ import { studentOf } from './owner';
 import { answerPuzzle, puzzleAnswersIn } from './puzzles';
 import type { TaskExtras } from './record-file';
 import { isSameJson } from './same-json';
-import { givenIn, questionIdsOf, questionNumber, withGiven } from './sheet';
+import { givenIn, questionIdsOf, questionNumber, withGiven } from './questions';
 import { answerOf, dateOfDraft, replaceAnswer, updateRecord, type Answer } from './store';
 import { hidesRule, type Answerable, type CodeTask } from './task';
 import { answerFor, showResponse, submittedResponse, whatIfDraftOf } from './what-if';

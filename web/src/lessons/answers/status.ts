@@ -4,7 +4,7 @@ import { objectIn } from '../../state/browser/saved-work';
 import { storedDraft } from './exercise-draft';
 import { puzzleAnswersIn } from './puzzles';
 import { HUNT_SCORES } from './score';
-import { givenIn, overlongOf, questionIdsOf } from './sheet';
+import { givenIn, overlongOf, questionIdsOf } from './questions';
 import { answerOf, outdatedAnswerOf, type Answer } from './store';
 import { hidesRule, type Answerable } from './task';
 
@@ -32,7 +32,7 @@ export function statusOf(task: Answerable): Status {
   if (task.kind === 'puzzles') return statusOfPuzzles(answer);
   if (task.kind === 'what-if') return statusOfWhatIf(answer);
   if (hidesRule(task)) return statusOfHunt(answer);
-  if (questionIdsOf(task).length > 0) return statusOfSheet(task, answer);
+  if (questionIdsOf(task).length > 0) return statusOfQuestions(task, answer);
 
   if (answer.score < 1) return unfinished(answer.score > 0 ? 'Partly solved' : 'Not solved');
   return done(task.kind === 'tune' ? 'Solved on practice seeds' : 'Solved');
@@ -44,7 +44,7 @@ function statusOfPuzzles({ text }: Answer): Status {
   return { label: `${answered} of ${answers.length} answered`, isDone: answered === answers.length };
 }
 
-function statusOfSheet(task: Answerable, { text, score }: Answer): Status {
+function statusOfQuestions(task: Answerable, { text, score }: Answer): Status {
   const given = givenIn(text);
   const ids = questionIdsOf(task);
   const answered = ids.filter((id) => given[id]?.trim()).length;

@@ -11,7 +11,7 @@ import { download, fileName } from '../../ui/download';
 import { codeOf, codeTaskOf, digestOfCode, titleOfStep } from '../answers/code';
 import { migrate } from '../answers/migrate';
 import { otherNamesIn } from '../answers/other-names';
-import { overlongOf } from '../answers/sheet';
+import { overlongOf } from '../answers/questions';
 import { statusOf } from '../answers/status';
 import { answerOf, dateOfDraft, outdatedAnswerOf, readDraft, type Answer } from '../answers/store';
 import { answerKey, draftKey, needsName, type Answerable, type Task } from '../answers/task';

@@ -5,7 +5,7 @@ import { actions, frame } from '../../state/run/run';
 import { playOutViolation } from './after-violation';
 import { migrate } from '../answers/migrate';
 import { judgeAnswer, scored } from '../answers/score';
-import { storeRunIfBetter } from '../answers/sheet';
+import { storeRunIfBetter } from '../answers/questions';
 import { storeChecked } from '../answers/store';
 import { exercise, notifyAboutExercise, studentName, type CurrentExercise } from '../state/current';
 import { examine } from './examiner';

@@ -29,13 +29,13 @@ import { Work } from './exercise-work';
 import { ExerciseName, Submission, offersFile, UnsavedExercise } from './submission';
 import { isSolved } from '../state/progress';
 import { Prose } from '../card/prose';
-import { Sheet } from '../sheet/sheet';
-import { TaskText } from '../sheet/task-text';
-import { watchSheet } from '../sheet/work';
+import { Questions } from '../questions/questions';
+import { TaskText } from '../questions/task-text';
+import { watchQuestions } from '../questions/work';
 
 export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
   useEffect(() => watchExercise(exercise), [exercise]);
-  useEffect(() => watchSheet(exercise), [exercise]);
+  useEffect(() => watchQuestions(exercise), [exercise]);
   useEffect(() => (isOnStage.value ? hideUntaughtSymbols(exercise) : undefined), [exercise, isOnStage.value]);
 
   // A phone has room for either the whole text or the stage. There, the goal comes first while a panel is open.
@@ -66,7 +66,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
       <button class="go guide-whole" onClick={() => (whole.value = !whole.value)}>
         {whole.value ? 'Show stage' : 'Read all'}
       </button>
-      {(actsOnRun(exercise) || !exercise.sheet) && (
+      {(actsOnRun(exercise) || !exercise.questions) && (
         <AskFirst
           look="quiet"
           key={exercise.id}
@@ -77,7 +77,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
           Start over
         </AskFirst>
       )}
-      {!(exercise.back && exercise.sheet) && (
+      {!(exercise.back && exercise.questions) && (
         <Menu name="Options" icon="more" groups={[[{ text: 'Save a submission…', run: offerFile }]]} />
       )}
     </>
@@ -93,7 +93,9 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
     <ActivityFrame
       kind="exercise"
       id={exercise.back ? null : exercise.id}
-      class={['guide', exercise.sheet && 'has-sheet', hidesStage && 'no-run'].filter(Boolean).join(' ')}
+      class={['guide', exercise.questions && 'has-questions', hidesStage && 'no-run']
+        .filter(Boolean)
+        .join(' ')}
       data={{ 'data-kind': exercise.kind, 'data-whole': whole.value && !presenting.value }}
       label={exercise.section && room.value !== 'phone' ? `Exercise · ${exercise.section}` : 'Exercise'}
       title={exercise.title}
@@ -115,7 +117,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         </p>
       )}
       {/* Above the text, or it would be below the fold on phones and tablets. */}
-      {exercise.sheet ? null : <Goal exercise={exercise} />}
+      {exercise.questions ? null : <Goal exercise={exercise} />}
       {isPersonal(exercise) && showsFile ? (
         <ExerciseName
           explained={
@@ -132,8 +134,8 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
           </button>
         </p>
       ) : null}
-      {exercise.sheet && (
-        <Sheet
+      {exercise.questions && (
+        <Questions
           key={answerKey(task)}
           exercise={exercise}
           goal={
@@ -144,7 +146,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
           }
         />
       )}
-      {waits || exercise.sheet ? null : <Work exercise={exercise} />}
+      {waits || exercise.questions ? null : <Work exercise={exercise} />}
       <Hints hints={exercise.hints} />
       {waits ? null : <Submission exercise={exercise} showsFile={showsFile} />}
     </ActivityFrame>
@@ -179,7 +181,7 @@ function Goal({ exercise }: { exercise: CurrentExercise }) {
   if (goal.length === 0) return null;
   return (
     <>
-      <h3 hidden={exercise.sheet !== undefined}>
+      <h3 hidden={exercise.questions !== undefined}>
         Goal
         {goal.length > 1 && actsOnRun(exercise) ? (
           <span class="condition"> · a gray check means “true for now”</span>

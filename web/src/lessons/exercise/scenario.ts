@@ -2,7 +2,7 @@
 import type { OpenExercise, TimedAction, Tuned } from '../../engine/protocol/exercise-protocol';
 
 /** Whether it has a teacher's own questions, whose answers go into the submission as they are typed. */
-export const hasQuestions = ({ sheet }: OpenExercise): boolean => Boolean(sheet?.asks.length);
+export const hasQuestions = ({ questions }: OpenExercise): boolean => Boolean(questions?.list.length);
 
 /** The moment at which the student takes over, in µs. */
 export const startOf = ({ startMs = 0 }: OpenExercise): number => Math.round(startMs * 1000);

@@ -121,7 +121,7 @@ export function ExerciseName({ explained }: { explained?: string }) {
 
 /** A prediction is checked by the run itself, and a practice task has its own button for that. */
 function canBeChecked(at: CurrentExercise): boolean {
-  if (at.sheet) return actsOnRun(at) && !at.sheet.isPractice;
+  if (at.questions) return actsOnRun(at) && !at.questions.isPractice;
   return !kindOf(at).isCheckedByRun && canJudgeLocally(at);
 }
 

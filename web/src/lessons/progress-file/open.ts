@@ -30,7 +30,7 @@ import { addEarlierName, isCorrectedIn, storedNamesOf } from '../answers/earlier
 import { giveName } from '../answers/names';
 import { askAboutAuthor, continueAs, unusedProfileNamed } from '../answers/people';
 import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-id';
-import { questionIdsOf } from '../answers/sheet';
+import { questionIdsOf } from '../answers/questions';
 import { answerIn, answerOf, dateIn } from '../answers/store';
 import { hasStoredWork } from '../answers/stored-work';
 import { isSameTag } from '../answers/task';

@@ -15,7 +15,7 @@ import {
   type Edit,
   type TaskFile,
 } from '../own-task/changed-questions';
-import type { Ask } from '../own-task/task-file';
+import type { StoredQuestion } from '../own-task/task-file';
 import { earlier, identity, ownTasks, removeOwn } from './form';
 import { keysOf, resealed } from './keys';
 import { isFilesOnly, noteStorable } from '../salts/secret-storage';
@@ -33,7 +33,8 @@ function sharedText(id: string): string | undefined {
 function earlierVersions(id: string): { file: TaskFile; text: string; position: number }[] {
   const all = (earlier.value ?? []).map((text, position) => ({ file: fileIn(text), text, position }));
   const isWhole = ({ asks }: TaskFile): boolean =>
-    Array.isArray(asks) && asks.every((ask: Ask | null) => typeof ask?.says === 'string');
+    Array.isArray(asks) &&
+    asks.every((question: StoredQuestion | null) => typeof question?.says === 'string');
 
   return all.filter(({ file }) => file.id === id && isWhole(file)).toReversed();
 }
@@ -87,7 +88,7 @@ export function replaceVersion(text: string, reworded?: ReadonlySet<string>) {
 }
 
 export interface EarlierQuestion {
-  ask: Ask;
+  question: StoredQuestion;
   /** The task whose key grades this version, and its position among the earlier tasks. */
   text: string;
   position: number;
@@ -100,11 +101,11 @@ export function earlierQuestions(task: string): EarlierQuestion[] {
   const found: EarlierQuestion[] = [];
 
   for (const { file, text, position } of earlierVersions(task)) {
-    for (const ask of file.asks!) {
-      const versions = seen.filter(({ id }) => id === ask.id);
-      if (versions.length === 0 || versions.some(({ version }) => version === ask.version)) continue;
-      seen.push(ask);
-      found.push({ ask, text, position });
+    for (const question of file.asks!) {
+      const versions = seen.filter(({ id }) => id === question.id);
+      if (versions.length === 0 || versions.some(({ version }) => version === question.version)) continue;
+      seen.push(question);
+      found.push({ question, text, position });
     }
   }
   return found;
@@ -114,7 +115,7 @@ let corrections = Promise.resolve();
 
 /** Corrections take turns, because each rewrites the sealed keys of a whole task. */
 export function correctEarlierKey(
-  { ask, position }: EarlierQuestion,
+  { question, position }: EarlierQuestion,
   change: Partial<AnswerKey>,
 ): Promise<void> {
   corrections = corrections.then(async () => {
@@ -122,7 +123,7 @@ export function correctEarlierKey(
     const keys = text && (await keysOf(text));
     if (!keys) return;
 
-    const asks = keys.asks.map((key) => (key.id === ask.id ? { ...key, ...change } : key));
+    const asks = keys.asks.map((key) => (key.id === question.id ? { ...key, ...change } : key));
     const corrected = await examine({ ask: 'seal', exercise: text, keys: { ...keys, asks }, salt: '' });
     if (corrected !== null) replaceEarlier(text, corrected);
   });

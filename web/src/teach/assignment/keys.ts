@@ -33,7 +33,7 @@ function partsOf(exercise: string): string[] {
   const { id, asks, goal, scenario } = objectIn(exercise);
   const questions = Array.isArray(asks) ? (asks as { id: string; says: string }[]) : [];
 
-  const parts = [id, ...questions.map((ask) => [ask.id, ask.says])];
+  const parts = [id, ...questions.map((question) => [question.id, question.says])];
   if (goal) parts.push({ goal, scenario });
   return parts.map((part) => JSON.stringify(part));
 }

@@ -75,8 +75,11 @@ async function hasOwnWeight(id: string): Promise<boolean> {
   return (weight ?? DEFAULT_POINTS) !== (sum ?? DEFAULT_POINTS);
 }
 
-function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
-  return sheet && rounded(sheet.asks.reduce((sum, ask) => sum + ask.points, sheet.goalPoints));
+function pointsOfQuestions({ questions }: OpenExercise): number | undefined {
+  return (
+    questions &&
+    rounded(questions.list.reduce((sum, question) => sum + question.points, questions.goalPoints))
+  );
 }
 
 /** Loads a saved assignment for editing. Only a private file has the salt, but this browser may have stored it. */

@@ -1,6 +1,6 @@
 /** A question's text as a heading. A table, and whatever follows it, goes below. */
 import { splitAtTables } from '../../share/text-blocks';
-import { TextWithTables } from '../../lessons/sheet/tables';
+import { TextWithTables } from '../../lessons/questions/tables';
 
 interface HeadingProps {
   number: number;

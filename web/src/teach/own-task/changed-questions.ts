@@ -4,7 +4,7 @@
  */
 import { isSameJson } from '../../share/same-json';
 import { digest } from '../../share/digest';
-import type { Ask, fileOf } from './task-file';
+import type { StoredQuestion, fileOf } from './task-file';
 
 export type TaskFile = ReturnType<typeof fileOf>;
 
@@ -17,58 +17,61 @@ export interface Edit {
   earlier: readonly TaskFile[];
 }
 
-const askIn = ({ asks }: TaskFile, id: string): Ask | undefined => asks?.find((ask) => ask.id === id);
+const questionIn = ({ asks }: TaskFile, id: string): StoredQuestion | undefined =>
+  asks?.find((question) => question.id === id);
 
 /** The question as `file` has it. If the teacher had removed it by then, its last version is an earlier one. */
 function lastVersion(id: string, file: TaskFile, earlier: Edit['earlier']) {
-  const found = [file, ...earlier].find((one) => askIn(one, id));
-  return found && { file: found, ask: askIn(found, id)! };
+  const found = [file, ...earlier].find((one) => questionIn(one, id));
+  return found && { file: found, question: questionIn(found, id)! };
 }
 
 /** The question before the edit, if students may have answered it. */
 function answerable({ before, shared, earlier }: Edit, id: string) {
   const [old, seen] = [lastVersion(id, before, earlier), lastVersion(id, shared, earlier)];
-  return seen && seen.ask.version === old?.ask.version ? old : undefined;
+  return seen && seen.question.version === old?.question.version ? old : undefined;
 }
 
-function changeOf(edit: Edit, ask: Ask): 'words' | 'form' | null {
-  const old = answerable(edit, ask.id);
+function changeOf(edit: Edit, question: StoredQuestion): 'words' | 'form' | null {
+  const old = answerable(edit, question.id);
   if (!old) return null;
 
   // An earlier answer does not fit other options or another unit, whatever the teacher would say.
-  if (!isSameJson(formOf(ask), formOf(old.ask))) return 'form';
-  return isSameJson(wordsOf(edit.after, ask), wordsOf(old.file, old.ask)) ? null : 'words';
+  if (!isSameJson(formOf(question), formOf(old.question))) return 'form';
+  return isSameJson(wordsOf(edit.after, question), wordsOf(old.file, old.question)) ? null : 'words';
 }
 
 /** The IDs of the questions that the teacher must be asked about. */
 export function inDoubt(edit: Edit): string[] {
   const { asks = [] } = edit.after;
-  return asks.filter((ask) => changeOf(edit, ask) === 'words').map(({ id }) => id);
+  return asks.filter((question) => changeOf(edit, question) === 'words').map(({ id }) => id);
 }
 
 /** Without `reworded`, the task comes from a file. Nobody was asked then, but the file may set versions itself. */
 export function withVersions(edit: Edit, reworded?: ReadonlySet<string>): TaskFile {
   const { after, before, earlier } = edit;
 
-  function versionOf(ask: Ask): string | undefined {
-    const old = lastVersion(ask.id, before, earlier)?.ask;
-    if (!old) return ask.version;
+  function versionOf(question: StoredQuestion): string | undefined {
+    const old = lastVersion(question.id, before, earlier)?.question;
+    if (!old) return question.version;
 
     // A file may have other words under a version that students have already answered.
-    const isUsed = [before, ...earlier].some((file) => askIn(file, ask.id)?.version === ask.version);
-    if (!reworded && ask.version !== undefined && !isUsed) return ask.version;
+    const isUsed = [before, ...earlier].some(
+      (file) => questionIn(file, question.id)?.version === question.version,
+    );
+    if (!reworded && question.version !== undefined && !isUsed) return question.version;
 
-    const change = changeOf(edit, ask);
-    if (change === null || (change === 'words' && reworded?.has(ask.id))) return old.version;
+    const change = changeOf(edit, question);
+    if (change === null || (change === 'words' && reworded?.has(question.id))) return old.version;
 
     // Students can read the version, so it must not depend on the key.
-    return digest(JSON.stringify([old.version, wordsOf(after, ask), formOf(ask)]));
+    return digest(JSON.stringify([old.version, wordsOf(after, question), formOf(question)]));
   }
 
-  const asks = after.asks?.map((ask) => {
-    const { version: _given, ...rest } = ask;
-    const version = versionOf(ask);
-    return version === undefined ? rest : { ...ask, version };
+  const asks = after.asks?.map((question) => {
+    const { version: _given, ...rest } = question;
+    const version = versionOf(question);
+    return version === undefined ? rest : { ...question, version };
   });
   return { ...after, ...(asks && { asks }) };
 }
@@ -78,14 +81,14 @@ export function replacesQuestion(edit: Edit): boolean {
   const { asks = [] } = edit.after;
   return asks.some(({ id, version }) => {
     const old = answerable(edit, id);
-    return old && old.ask.version !== version;
+    return old && old.question.version !== version;
   });
 }
 
 /** Whether students may have answered a question that the edit removes. Undo can bring it back. */
 export function removesQuestion(edit: Edit): boolean {
   const { asks = [] } = edit.before;
-  return asks.some(({ id }) => !askIn(edit.after, id) && answerable(edit, id));
+  return asks.some(({ id }) => !questionIn(edit.after, id) && answerable(edit, id));
 }
 
 /** Whether students may have played a run or a goal that the edit replaces, in a task with questions. */
@@ -95,13 +98,13 @@ export function replacesRun({ after, before, shared }: Edit): boolean {
 }
 
 /** What a student reads. The task's text holds its logs. */
-function wordsOf({ text, scenario, start_ms }: TaskFile, { says, choices = [] }: Ask) {
+function wordsOf({ text, scenario, start_ms }: TaskFile, { says, choices = [] }: StoredQuestion) {
   const options = choices.map((option) => `${option.id} ${option.says.trim()}`).sort();
   return { text, scenario, start_ms, says: says.trim(), options };
 }
 
 /** What a student can answer. */
-function formOf({ choices = [], several, number, unit = '' }: Ask) {
+function formOf({ choices = [], several, number, unit = '' }: StoredQuestion) {
   return {
     options: choices.map(({ id }) => id).sort(),
     several: Boolean(several),

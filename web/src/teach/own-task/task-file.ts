@@ -19,7 +19,7 @@ import {
   type Task,
 } from './task';
 
-export interface Ask {
+export interface StoredQuestion {
   id: string;
   says: string;
   points: number;
@@ -42,7 +42,7 @@ interface EditorNotes {
 export function fileOf(task: Task) {
   const start = startOf(task);
   const goal = goalOf(task);
-  const asks = questionsOf(task).map(askOf);
+  const asks = questionsOf(task).map(storedQuestionOf);
 
   return {
     id: task.id,
@@ -56,7 +56,7 @@ export function fileOf(task: Task) {
   };
 }
 
-function askOf(question: Question): Ask {
+function storedQuestionOf(question: Question): StoredQuestion {
   const { id, says, points, version } = question;
   const asked = { id, says, points, ...(version && { version }) };
 
@@ -131,10 +131,10 @@ export function taskIn(text: string, keys: AnswerKeys): Task | null {
   const { hash, replicas, ticks, limits } = notes;
   if (typeof file.text !== 'string' || (file.goal?.length ?? 0) !== ticks.length) return null;
 
-  const items: Item[] = (file.asks ?? []).map((ask) =>
+  const items: Item[] = (file.asks ?? []).map((stored) =>
     questionOf(
-      ask,
-      keys.asks.find(({ id }) => id === ask.id),
+      stored,
+      keys.asks.find(({ id }) => id === stored.id),
     ),
   );
   if (file.goal) {
@@ -158,30 +158,30 @@ export function taskIn(text: string, keys: AnswerKeys): Task | null {
   return isSameJson(fileOf(task), file) ? task : null;
 }
 
-function questionOf(ask: Ask, key: AnswerKey | undefined): Question {
+function questionOf(stored: StoredQuestion, key: AnswerKey | undefined): Question {
   const asked = {
-    id: ask.id,
-    says: ask.says,
-    points: ask.points,
-    ...(ask.version && { version: ask.version }),
+    id: stored.id,
+    says: stored.says,
+    points: stored.points,
+    ...(stored.version && { version: stored.version }),
   };
 
-  if (ask.choices) {
+  if (stored.choices) {
     return {
       ...asked,
       kind: 'choice',
-      options: ask.choices,
-      several: ask.several === true,
+      options: stored.choices,
+      several: stored.several === true,
       right: key?.choices ?? [],
     };
   }
-  if (ask.number) {
+  if (stored.number) {
     return {
       ...asked,
       kind: 'number',
       value: key?.value ?? null,
       tolerance: key?.tolerance ?? 0,
-      unit: ask.unit ?? '',
+      unit: stored.unit ?? '',
     };
   }
   return { ...asked, kind: 'written', notes: key?.notes ?? '' };

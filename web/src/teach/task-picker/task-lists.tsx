@@ -198,7 +198,7 @@ export function StepRow({ activity }: RowProps) {
 }
 
 async function editOwn(exercise: string): Promise<void> {
-  const editor = await importOrNotify(() => import('../ask/open'));
+  const editor = await importOrNotify(() => import('../question-editor/open'));
   await editor?.editExercise(exercise);
 }
 

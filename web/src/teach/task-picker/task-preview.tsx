@@ -6,8 +6,8 @@ import type { GeneratedPuzzle, ReplicaCase, WhatIfTask } from '../../engine/pkg/
 import { examine } from '../../lessons/exercise/examiner';
 import { loadLesson, type Lesson } from '../../lessons/lesson/lesson';
 import { Prose } from '../../lessons/card/prose';
-import { TextWithTables } from '../../lessons/sheet/tables';
-import { TaskText } from '../../lessons/sheet/task-text';
+import { TextWithTables } from '../../lessons/questions/tables';
+import { TaskText } from '../../lessons/questions/task-text';
 import { PuzzleQuestionView } from '../../puzzles/practice/question';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
@@ -66,9 +66,9 @@ function ExercisePreview({ exercise }: { exercise: string }) {
           <li key={nth}>{part}</li>
         ))}
       </ol>
-      {opened.sheet && (
+      {opened.questions && (
         <ul aria-label="Questions">
-          {opened.sheet.asks.map(({ id, says }) => (
+          {opened.questions.list.map(({ id, says }) => (
             <li key={id}>
               <TextWithTables text={says} />
             </li>

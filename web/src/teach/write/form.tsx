@@ -35,7 +35,7 @@ export function Form() {
 function NewKinds() {
   return (
     <div class="form">
-      <div class="ask-kinds">
+      <div class="question-editor-kinds">
         {FORM_KINDS.map((kind) => (
           <button key={kind} onClick={() => void beginWithStage(kind)}>
             <span>New {KINDS[kind].name}</span> <small>Students {KINDS[kind].does}.</small>

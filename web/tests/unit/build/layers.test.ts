@@ -50,8 +50,8 @@ test('a folder of the teacher’s page only reaches the folders before it, and o
   expect(lint('src/teach/assignment/any.ts', '../submissions/submissions')).toEqual([
     'teach/assignment must not import teach/submissions.',
   ]);
-  expect(lint('src/teach/ask/any.ts', '../write-part')).toEqual([
-    'teach/ask must not import src/teach/write-part.',
+  expect(lint('src/teach/question-editor/any.ts', '../write-part')).toEqual([
+    'teach/question-editor must not import src/teach/write-part.',
   ]);
   expect(lint('src/teach/teach.tsx', './another')).toEqual([expect.stringMatching(/^Add teach\/another/)]);
 });

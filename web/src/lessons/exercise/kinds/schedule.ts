@@ -17,6 +17,6 @@ export const SCHEDULE: ExerciseKind = {
   actsOnRun: hasGoal,
   draftOf: (_, taken) => ({ actions: timed(taken, Infinity), blank: taken.length === 0 }),
   hasBegun: (_, isOnStage) => actions.peek().length > 0 || !isOnStage,
-  opensAtMs: (of) => (of.sheet && !hasGoal(of) ? (of.startMs ?? 0) : undefined),
+  opensAtMs: (of) => (of.questions && !hasGoal(of) ? (of.startMs ?? 0) : undefined),
   workOf: (of) => (hasGoal(of) ? attempted(startOf(of)) : { answers: [] }),
 };

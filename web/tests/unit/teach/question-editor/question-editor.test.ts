@@ -30,9 +30,9 @@ const { scenarios } = await import('../../../../src/state/run/scenario-list');
 const { selected } = await import('../../../../src/state/run/selection');
 const { edit, editItem, openDraft, storageKeyOf, storedDraft, task } =
   await import('../../../../src/teach/own-task/drafts');
-const { taskFromLogs } = await import('../../../../src/teach/ask/drawn-logs');
-const { checkTask } = await import('../../../../src/teach/ask/ready');
-const { tick, trueSentences } = await import('../../../../src/teach/ask/sentences');
+const { taskFromLogs } = await import('../../../../src/teach/question-editor/drawn-logs');
+const { checkTask } = await import('../../../../src/teach/question-editor/ready');
+const { tick, trueSentences } = await import('../../../../src/teach/question-editor/sentences');
 const { captureStart, microseconds, openOrdinaryCluster, showRun } =
   await import('../../../../src/teach/own-task/stage');
 const { endOf, goalOf, newItem, newTask, shownNames, toggledKey, withNoRun, withStart } =

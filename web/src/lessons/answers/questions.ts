@@ -18,7 +18,7 @@ const MAX_BYTES = 150_000;
 
 export function questionIdsOf({ exercise }: Answerable): string[] {
   const { asks } = exercise.startsWith('{') ? objectIn(exercise) : { asks: [] };
-  return Array.isArray(asks) ? asks.map((ask: { id?: string } | null) => ask?.id ?? '') : [];
+  return Array.isArray(asks) ? asks.map((question: { id?: string } | null) => question?.id ?? '') : [];
 }
 
 /** The number that students see beside a question. The goal has a number too. */

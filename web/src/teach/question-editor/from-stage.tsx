@@ -18,7 +18,7 @@ export function TakeFromStage({ question }: { question: Choice | Numeric }) {
 
   const groups = question.kind === 'choice' ? [replicaSets(shown, question)] : numbers(shown, question);
   return (
-    <span class="ask-link" onFocusIn={pause}>
+    <span class="question-editor-link" onFocusIn={pause}>
       <Menu name="Take from the stage" look="go" groups={groups} />
     </span>
   );

@@ -58,7 +58,7 @@ export function TrueNow({ goal, start }: { goal: Goal; start: Start }) {
 
   if (pausedAt === null) {
     return (
-      <div class="ask-true">
+      <div class="question-editor-true">
         <button class="go" onClick={pause}>
           Pause to tick what is true
         </button>
@@ -67,7 +67,7 @@ export function TrueNow({ goal, start }: { goal: Goal; start: Start }) {
   }
 
   if (pausedAt.ms < start.atMs)
-    return <p class="ask-true quiet-text">This moment is before the students’ start.</p>;
+    return <p class="question-editor-true quiet-text">This moment is before the students’ start.</p>;
   return <Sentences goal={goal} replicas={start.replicas} at={pausedAt} />;
 }
 
@@ -100,7 +100,7 @@ function Sentences({ goal, replicas, at }: { goal: Goal; replicas: number; at: T
 
   const isFull = goal.lines.length >= MAX.goalLines;
   return (
-    <div class="ask-true" role="group" aria-label="True now">
+    <div class="question-editor-true" role="group" aria-label="True now">
       <header>
         <b>{isFull ? `A goal has at most ${MAX.goalLines} lines` : 'True now. Tick for the goal'}</b>
         <Segments
@@ -111,7 +111,7 @@ function Sentences({ goal, replicas, at }: { goal: Goal; replicas: number; at: T
         />
       </header>
       {sentences.map((sentence) => (
-        <label key={sentence.holds} class="ask-check">
+        <label key={sentence.holds} class="question-editor-check">
           <input
             type="checkbox"
             checked={lineFor(sentence) !== undefined || pending.value === sentence.holds}

@@ -146,7 +146,7 @@ describe('keys', () => {
 
   test('a practice link checks answers', () => {
     const exercise = sealed({}, '');
-    expect(askExercise({ ask: 'open', exercise }).sheet?.isPractice).toBe(true);
+    expect(askExercise({ ask: 'open', exercise }).questions?.isPractice).toBe(true);
     expect(askExercise({ ask: 'judge', hand_in: submission(RIGHT), key: '', own: [exercise] }).score).toBe(
       0.6,
     );

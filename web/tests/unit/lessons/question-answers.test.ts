@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { inDoubt, withVersions } from '../../../src/teach/own-task/changed-questions';
-import { rewordingWarning, withEarlierOptionIds } from '../../../src/teach/ask/option-edits';
+import { rewordingWarning, withEarlierOptionIds } from '../../../src/teach/question-editor/option-edits';
 import { newTask, type Choice, type Task } from '../../../src/teach/own-task/task';
 import { fileOf } from '../../../src/teach/own-task/task-file';
 import { assignmentFile, sealed, SOLUTION, STRAGGLER, submission } from '../../straggler';
@@ -22,8 +22,8 @@ vi.mock('../../../src/panels/presenter/guide', () => ({}));
 
 async function newStudent() {
   const tab = await new StudentBrowser().open();
-  const { givenIn } = await import('../../../src/lessons/answers/sheet');
-  const { carryOver } = await import('../../../src/lessons/sheet/work');
+  const { givenIn } = await import('../../../src/lessons/answers/questions');
+  const { carryOver } = await import('../../../src/lessons/questions/work');
   const task = () => tab.task(STRAGGLER.id);
 
   async function opens(exercise: string): Promise<void> {

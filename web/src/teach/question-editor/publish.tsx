@@ -158,7 +158,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   const asked = pending.value?.about === task.value ? pending.value : null;
 
   return (
-    <footer class="ask-foot">
+    <footer class="question-editor-foot">
       <StorageWarning file="exercise" save={pressing(savePracticeFile)} />
       {asked ? (
         <NewOrReworded
@@ -172,7 +172,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
       ) : (
         <EarlierKeys opens={keysToCheck.value === task.value} />
       )}
-      <div class="ask-ready" data-ready={proof !== null} role="status">
+      <div class="question-editor-ready" data-ready={proof !== null} role="status">
         {proof && <Ready proof={proof} />}
         {checked && 'problem' in checked && (
           <p>
@@ -180,7 +180,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
           </p>
         )}
       </div>
-      <div class="ask-buttons">
+      <div class="question-editor-buttons">
         <button ref={addButton} class="primary" disabled={!proof} onClick={pressing(add)}>
           <span>
             {isRenamed
@@ -229,7 +229,7 @@ function NewOrReworded({ questions, decide }: NewOrRewordedProps) {
   useEffect(() => box.current?.focus(), [number]);
 
   return (
-    <div ref={box} class="ask-earlier" role="group" aria-labelledby={id} tabIndex={-1}>
+    <div ref={box} class="question-editor-earlier" role="group" aria-labelledby={id} tabIndex={-1}>
       <p id={id}>
         <b>Is question {number} a new question?</b> You have changed its words or logs, and students may have
         answered it.

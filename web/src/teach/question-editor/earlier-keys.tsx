@@ -9,7 +9,7 @@ import { useId } from '../../ui/use-id';
 import { task } from '../own-task/drafts';
 import { NumberInput } from './inputs';
 import { MAX, toggledKey } from '../own-task/task';
-import type { Ask } from '../own-task/task-file';
+import type { StoredQuestion } from '../own-task/task-file';
 
 /** An update `opens` them, because the teacher may have changed a question's key before its words. */
 export function EarlierKeys({ opens }: { opens: boolean }) {
@@ -24,59 +24,62 @@ export function EarlierKeys({ opens }: { opens: boolean }) {
 
   if (questions.length === 0) return null;
   return (
-    <details ref={box} class="ask-earlier-keys">
+    <details ref={box} class="question-editor-earlier-keys">
       <summary>Check the keys of earlier questions ({questions.length})</summary>
       <small>Students who answered these words are graded by this key. A correction applies at once.</small>
-      {questions.map((question) => (
-        <EarlierKey key={`${task.value.id} ${question.ask.id} ${question.ask.version}`} question={question} />
+      {questions.map((earlier) => (
+        <EarlierKey
+          key={`${task.value.id} ${earlier.question.id} ${earlier.question.version}`}
+          earlier={earlier}
+        />
       ))}
     </details>
   );
 }
 
-function EarlierKey({ question }: { question: EarlierQuestion }) {
-  const { ask, text } = question;
+function EarlierKey({ earlier }: { earlier: EarlierQuestion }) {
+  const { question, text } = earlier;
   // Undefined while it is opened, and null without its salt.
   const [key, setKey] = useState<AnswerKey | null>();
   useEffect(
-    () => void keysOf(text).then((keys) => setKey(keys?.asks.find(({ id }) => id === ask.id) ?? null)),
+    () => void keysOf(text).then((keys) => setKey(keys?.asks.find(({ id }) => id === question.id) ?? null)),
     [],
   );
 
   function correct(change: Partial<AnswerKey>): void {
     setKey({ ...key!, ...change });
-    void correctEarlierKey(question, change);
+    void correctEarlierKey(earlier, change);
   }
 
   const taskText = objectIn(text)['text'];
-  const number = task.value.items.findIndex(({ id }) => id === ask.id) + 1;
+  const number = task.value.items.findIndex(({ id }) => id === question.id) + 1;
   return (
     <fieldset>
       <legend>
         {number > 0 && `${number}. `}
-        {withoutTables(ask.says)}
+        {withoutTables(question.says)}
       </legend>
       {typeof taskText === 'string' && taskText !== task.value.text && (
         <pre>{taskText.replace(/^```.*\n?/gm, '')}</pre>
       )}
       {key === null && <small>This key needs a salt that this browser doesn’t have.</small>}
-      {key && <KeyFields ask={ask} answerKey={key} correct={correct} />}
+      {key && <KeyFields question={question} answerKey={key} correct={correct} />}
     </fieldset>
   );
 }
 
 interface KeyFieldsProps {
-  ask: Ask;
+  question: StoredQuestion;
   answerKey: AnswerKey;
   correct(change: Partial<AnswerKey>): void;
 }
 
-function KeyFields({ ask, answerKey, correct }: KeyFieldsProps) {
+function KeyFields({ question, answerKey, correct }: KeyFieldsProps) {
   const group = useId();
   const { choices: right = [], value = null, tolerance = 0, notes } = answerKey;
-  if (ask.written) return <small>{notes || 'You mark these answers by hand.'}</small>;
+  if (question.written) return <small>{notes || 'You mark these answers by hand.'}</small>;
 
-  if (ask.number) {
+  if (question.number) {
     return (
       <>
         <NumberInput
@@ -94,23 +97,23 @@ function KeyFields({ ask, answerKey, correct }: KeyFieldsProps) {
           max={MAX.number}
           set={(typed) => correct({ tolerance: typed })}
         />
-        {ask.unit}
+        {question.unit}
       </>
     );
   }
 
   function toggle(id: string): void {
-    const choices = toggledKey({ several: ask.several === true, right }, id);
+    const choices = toggledKey({ several: question.several === true, right }, id);
     // Without a right option, no answer could be graded.
     correct({ choices: choices.length > 0 ? choices : right });
   }
 
   return (
     <>
-      {ask.choices?.map(({ id, says }) => (
-        <label key={id} class="ask-check">
+      {question.choices?.map(({ id, says }) => (
+        <label key={id} class="question-editor-check">
           <input
-            type={ask.several ? 'checkbox' : 'radio'}
+            type={question.several ? 'checkbox' : 'radio'}
             name={group}
             checked={right.includes(id)}
             onChange={() => toggle(id)}

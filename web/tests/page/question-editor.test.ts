@@ -33,7 +33,7 @@ async function shares(teacher: Person): Promise<string> {
 async function opensTask({ page }: Person, title = /^The straggler/): Promise<Locator> {
   await press(page.getByRole('region', { name: 'Assignment' }), title);
   const card = page.getByRole('region', { name: 'Exercise' });
-  await card.locator('.sheet-question').first().waitFor();
+  await card.locator('.task-question').first().waitFor();
   return card;
 }
 
@@ -281,10 +281,10 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
 
   // A later correction shows the earlier keys again.
   await press(teach, 'Edit Votes');
-  await editor.locator('.ask-earlier-keys').evaluate((keys) => keys.removeAttribute('open'));
+  await editor.locator('.question-editor-earlier-keys').evaluate((keys) => keys.removeAttribute('open'));
   await number.getByLabel('Right answer').fill('5');
   await press(editor, /^Update in/);
-  await editor.locator('.ask-earlier-keys[open]').waitFor();
+  await editor.locator('.question-editor-earlier-keys[open]').waitFor();
   await press(editor, 'Share the assignment');
   const link = await copiedFragment(teacher, teach, 'Copy link');
 

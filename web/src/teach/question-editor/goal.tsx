@@ -66,7 +66,7 @@ function Line({ goal, nth }: { goal: Goal; nth: number }) {
         </Row>
       )}
       <Row>
-        <span class="ask-key ask-ticked">
+        <span class="question-editor-key question-editor-ticked">
           <Icon name="ok" />
         </span>
         <GrowingText
@@ -108,7 +108,7 @@ function LimitRows({ goal, start }: { goal: Goal; start: Start }) {
         </button>
       </Row>
       {isOpen.value && (
-        <div class="ask-true" role="group" aria-label="What students may do">
+        <div class="question-editor-true" role="group" aria-label="What students may do">
           <header>
             At most
             <NumberInput
@@ -130,7 +130,7 @@ function LimitRows({ goal, start }: { goal: Goal; start: Start }) {
             seconds of the run
           </header>
           {ACTION_NAMES.map((name) => (
-            <label key={name} class="ask-check">
+            <label key={name} class="question-editor-check">
               <input type="checkbox" checked={allowed.includes(name)} onChange={() => toggle(name)} />
               {ACTIONS[name].label}
             </label>

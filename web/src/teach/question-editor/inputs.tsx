@@ -53,7 +53,7 @@ function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
     <>
       <input
         type="text"
-        class="ask-number"
+        class="question-editor-number"
         inputMode="decimal"
         autoComplete="off"
         aria-label={label}
@@ -65,7 +65,7 @@ function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
         onInput={(event) => take(event.currentTarget.value)}
       />
       {reading && (
-        <small id={id} class="ask-reading" role="status">
+        <small id={id} class="question-editor-reading" role="status">
           {label}: {reading}
         </small>
       )}
@@ -75,7 +75,7 @@ function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
 
 export function RemoveButton({ label, press }: { label: string; press(): void }) {
   return (
-    <button class="quiet square ask-remove" aria-label={label} title={label} onClick={press}>
+    <button class="quiet square question-editor-remove" aria-label={label} title={label} onClick={press}>
       <Icon name="close" size={12} />
     </button>
   );
@@ -84,9 +84,9 @@ export function RemoveButton({ label, press }: { label: string; press(): void })
 /** A row of an item. The key in its margin marks what students don't get. */
 export function Row({ isKey = false, children }: { isKey?: boolean; children: ComponentChildren }) {
   return (
-    <div class="ask-row">
+    <div class="question-editor-row">
       {isKey && (
-        <span class="ask-key" title="Hidden from students">
+        <span class="question-editor-key" title="Hidden from students">
           <Icon name="key" />
         </span>
       )}

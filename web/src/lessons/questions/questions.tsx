@@ -3,7 +3,7 @@ import { batch, useComputed, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import type { AnswerKeys, AskView, GradedItem } from '../../engine/protocol/exercise-protocol';
+import type { AnswerKeys, TeacherQuestion, GradedItem } from '../../engine/protocol/exercise-protocol';
 import { presenting, room } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
 import { goTo } from '../../state/run/moment';
@@ -12,7 +12,7 @@ import { poll } from '../../state/run/poll';
 import { play } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';
 import { judgeAnswer } from '../answers/score';
-import { givenIn, overlongOf, storeGiven, withGiven, type Given } from '../answers/sheet';
+import { givenIn, overlongOf, storeGiven, withGiven, type Given } from '../answers/questions';
 import { answerOf } from '../answers/store';
 import type { CurrentExercise } from '../state/current';
 import { check } from '../exercise/check';
@@ -24,8 +24,8 @@ import { goalProgress } from '../exercise/verdict';
 import { describeSolution } from '../../engine/words/describe-action';
 import { examine } from '../exercise/examiner';
 import noRunCss from './no-run.css?inline';
-import { Reason, SheetQuestion } from './question';
-import css from './sheet.css?inline';
+import { Reason, QuestionField } from './question';
+import css from './questions.css?inline';
 import {
   carryOver,
   itemCount,
@@ -62,11 +62,14 @@ function useBlankFile(at: CurrentExercise): string | null {
 }
 
 /** How the grader reads each answer. Without the keys, that only tells whether a number is readable. */
-function useGraded(at: CurrentExercise, blankFile: string | null): (ask: AskView) => GradedItem | undefined {
+function useGraded(
+  at: CurrentExercise,
+  blankFile: string | null,
+): (question: TeacherQuestion) => GradedItem | undefined {
   const graded = useSignal<{ file: string; items: GradedItem[] } | null>(null);
 
   // The grader only needs to know whether there is a text, so typing one does not keep it busy.
-  const shortened = ({ id, kind }: AskView): string => {
+  const shortened = ({ id, kind }: TeacherQuestion): string => {
     const text = givenTo(at)[id] ?? '';
     return kind === 'written' ? text.trim() && 'written' : text;
   };
@@ -79,7 +82,7 @@ function useGraded(at: CurrentExercise, blankFile: string | null): (ask: AskView
       query: () => {
         const file = withGiven(
           blankFile,
-          Object.fromEntries(at.sheet!.asks.map((ask) => [ask.id, shortened(ask)])),
+          Object.fromEntries(at.questions!.list.map((question) => [question.id, shortened(question)])),
         );
         return file === graded.peek()?.file ? null : file;
       },
@@ -90,25 +93,25 @@ function useGraded(at: CurrentExercise, blankFile: string | null): (ask: AskView
     });
   }, [at, blankFile]);
 
-  return (ask) => {
-    const isCurrent = givenIn(graded.value?.file)[ask.id] === shortened(ask);
-    return isCurrent ? graded.value?.items.find(({ id }) => id === ask.id) : undefined;
+  return (question) => {
+    const isCurrent = givenIn(graded.value?.file)[question.id] === shortened(question);
+    return isCurrent ? graded.value?.items.find(({ id }) => id === question.id) : undefined;
   };
 }
 
-export function Sheet({ exercise, goal }: { exercise: CurrentExercise; goal: ComponentChildren }) {
-  const { asks, goalPosition, goalPoints, isPractice, maxWritten } = exercise.sheet!;
+export function Questions({ exercise, goal }: { exercise: CurrentExercise; goal: ComponentChildren }) {
+  const { list: questions, goalPosition, goalPoints, isPractice, maxWritten } = exercise.questions!;
   const task = taskOf(exercise);
   const blankFile = useBlankFile(exercise);
   const gradedOf = useGraded(exercise, blankFile);
   const checked = useSignal<Given | null>(null);
   const checkedKeys = useSignal<AnswerKeys | null>(null);
-  if (asks.length > 0 && blankFile === null) return null;
+  if (questions.length > 0 && blankFile === null) return null;
 
   const overlong = exercise.back ? {} : overlongOf(task);
   const given = { ...givenTo(exercise), ...overlong };
   const hasGoal = exercise.goal.length > 0;
-  const items: (AskView | 'goal')[] = [...asks];
+  const items: (TeacherQuestion | 'goal')[] = [...questions];
   if (hasGoal) items.splice(goalPosition, 0, 'goal');
 
   /** A reason may give the answer away, so it waits for the student's own. */
@@ -117,9 +120,9 @@ export function Sheet({ exercise, goal }: { exercise: CurrentExercise; goal: Com
     return keys?.asks.find((key) => key.id === id)?.reason;
   }
 
-  function question(ask: AskView, number: number | null) {
-    const { id } = ask;
-    const maxLength = ask.kind === 'number' ? MAX_NUMBER_LENGTH : maxWritten;
+  function fieldOf(question: TeacherQuestion, number: number | null) {
+    const { id } = question;
+    const maxLength = question.kind === 'number' ? MAX_NUMBER_LENGTH : maxWritten;
     const showsVerdict = checked.value !== null && checked.value[id] === given[id];
 
     function set(text: string): void {
@@ -128,12 +131,12 @@ export function Sheet({ exercise, goal }: { exercise: CurrentExercise; goal: Com
     }
 
     return (
-      <SheetQuestion
+      <QuestionField
         key={id}
-        {...{ ask, number, maxLength, showsVerdict, set }}
+        {...{ question, number, maxLength, showsVerdict, set }}
         value={given[id] ?? ''}
         isRefused={id in overlong}
-        graded={gradedOf(ask)}
+        graded={gradedOf(question)}
         reason={reasonFor(id, showsVerdict && Boolean(given[id]?.trim()))}
         answerKey={shownKeys.value?.asks.find((key) => key.id === id)}
       />
@@ -148,16 +151,16 @@ export function Sheet({ exercise, goal }: { exercise: CurrentExercise; goal: Com
 
   return (
     <>
-      {!exercise.noRun && asks.length > 0 && <Moment exercise={exercise} />}
+      {!exercise.noRun && questions.length > 0 && <Moment exercise={exercise} />}
       {items.map((item, nth) => {
         if (presenting.value && nth !== presentedItem.value) return null;
 
         const number = items.length > 1 ? nth + 1 : null;
-        if (item !== 'goal') return question(item, number);
+        if (item !== 'goal') return fieldOf(item, number);
 
         return (
-          <div key="goal" class="sheet-question">
-            <p class="sheet-says">
+          <div key="goal" class="task-question">
+            <p class="question-says">
               <span>{number && `${number}. `}Reach this goal on the stage</span>
               <small>{plural(goalPoints, 'point')}</small>
             </p>
@@ -194,7 +197,7 @@ function Solution({ exercise }: { exercise: CurrentExercise }) {
   if (!solution) return null;
 
   return (
-    <p class="sheet-key">
+    <p class="question-key">
       One solution: {describeSolution(solution.actions)}.{' '}
       <button class="go" onClick={() => void playSolution(exercise, solution)}>
         Watch it
@@ -212,7 +215,7 @@ function TurnButtons({ exercise }: { exercise: CurrentExercise }) {
   const count = itemCount(exercise);
 
   return (
-    <div class="sheet-turn">
+    <div class="question-turn">
       <button class="quiet" aria-disabled={nth === 0} onClick={() => presentItem(exercise, nth - 1)}>
         Previous
       </button>

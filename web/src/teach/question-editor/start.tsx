@@ -20,13 +20,13 @@ async function startHere(): Promise<void> {
 
 export function ChooseStart() {
   return (
-    <div class="ask-choose">
+    <div class="question-editor-choose">
       <h3>Where do students start?</h3>
       <p>
         Play the run, crash replicas, or send requests. Pause at the moment that you want to ask about. You
         can also <a href="#gallery">open a scenario</a> or <a href="#puzzles">draw logs</a>.
       </p>
-      <div class="ask-buttons">
+      <div class="question-editor-buttons">
         <button class="primary" onClick={() => void startHere()}>
           Start here, at {ms(slowFrame.value?.now ?? 0)} ms
         </button>
@@ -48,7 +48,7 @@ export function StartLine({ start }: { start: Start }) {
     warning = hasActed ? 'They won’t see what you did since.' : 'The stage shows another moment.';
 
   return (
-    <p class="ask-start" data-warns={warning !== ''}>
+    <p class="question-editor-start" data-warns={warning !== ''}>
       <span>
         Students start at{' '}
         <button

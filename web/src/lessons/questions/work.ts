@@ -16,7 +16,7 @@ import {
   replacedQuestions,
   storeRunIfBetter,
   withLatestGiven,
-} from '../answers/sheet';
+} from '../answers/questions';
 import { answerOf, outdatedAnswerOf, storeIfBetter, type Answer } from '../answers/store';
 import type { Answerable } from '../answers/task';
 import { exercise, notifyAboutExercise, type CurrentExercise } from '../state/current';
@@ -33,8 +33,8 @@ export const shownKeys = signal<AnswerKeys | null>(null);
 /** In Present: the position of the one question or goal that the room sees. */
 export const presentedItem = signal(0);
 
-export const itemCount = ({ sheet, goal }: CurrentExercise): number =>
-  (sheet?.asks.length ?? 0) + (goal.length > 0 ? 1 : 0);
+export const itemCount = ({ questions, goal }: CurrentExercise): number =>
+  (questions?.list.length ?? 0) + (goal.length > 0 ? 1 : 0);
 
 export const practiceKeys = (at: CurrentExercise): Promise<AnswerKeys | null> =>
   examine({ ask: 'unseal', exercise: at.of.exercise, salts: [] });
@@ -105,7 +105,7 @@ function adviceAfterEdit(task: Answerable, replaced: readonly string[]): string 
 }
 
 /** Returns a function that stops it. */
-export function watchSheet(at: CurrentExercise): () => void {
+export function watchQuestions(at: CurrentExercise): () => void {
   const isShown = () => exercise.value === at && isOnStage.value;
   const ends: (() => void)[] = [
     effect(() =>
@@ -113,9 +113,9 @@ export function watchSheet(at: CurrentExercise): () => void {
     ),
   ];
 
-  if (at.sheet) ends.push(effect(() => (presenting.value ? untracked(() => present(at)) : undefined)));
+  if (at.questions) ends.push(effect(() => (presenting.value ? untracked(() => present(at)) : undefined)));
   if (hasQuestions(at) && at.goal.length > 0 && !at.back) ends.push(keepBestRun(at));
-  if (at.sheet && at.goal.length === 0) {
+  if (at.questions && at.goal.length === 0) {
     ends.push(effect(() => (isShown() && !shownKeys.value ? holdAtStart(at, runsSeen.value) : undefined)));
   }
 
@@ -132,7 +132,7 @@ function present(at: CurrentExercise): () => void {
 
   turnLesson.value = async (direction) => {
     const isShown = shownKeys.peek() !== null;
-    if (direction > 0 && !isShown && at.sheet?.isPractice) await showAnswer(at);
+    if (direction > 0 && !isShown && at.questions?.isPractice) await showAnswer(at);
     else if (direction < 0 && isShown) shownKeys.value = null;
     else presentItem(at, presentedItem.peek() + direction);
   };

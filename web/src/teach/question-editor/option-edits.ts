@@ -1,18 +1,18 @@
 /** A submission names the options that it ticks by ID, so retyping an option could change what a student has answered. */
 import { newOption, type Choice, type Task } from '../own-task/task';
-import type { Ask } from '../own-task/task-file';
+import type { StoredQuestion } from '../own-task/task-file';
 
 type Options = Choice['options'];
 
 /** The questions of a valid exercise, by their IDs. */
-function asksIn(exercise: string): Map<string, Ask> {
-  const { asks = [] } = JSON.parse(exercise) as { asks?: Ask[] };
-  return new Map(asks.map((ask) => [ask.id, ask]));
+function questionsIn(exercise: string): Map<string, StoredQuestion> {
+  const { asks = [] } = JSON.parse(exercise) as { asks?: StoredQuestion[] };
+  return new Map(asks.map((question) => [question.id, question]));
 }
 
 /** Gives a text that has moved to another row the ID that it had in the earlier exercise. */
 export function withEarlierOptionIds(task: Task, exercise: string): Task {
-  const earlier = asksIn(exercise);
+  const earlier = questionsIn(exercise);
   const items = task.items.map((item) =>
     item.kind === 'choice' ? withIdsOf(item, earlier.get(item.id)?.choices ?? []) : item,
   );
@@ -32,10 +32,10 @@ function withIdsOf(choice: Choice, earlier: Options): Choice {
 
 /** Only the teacher knows whether a new text corrects a typo or is another answer. */
 export function rewordingWarning(shared: string, edited: string): string | null {
-  const earlier = asksIn(shared);
+  const earlier = questionsIn(shared);
   const sentences = [];
 
-  for (const [question, { choices = [], version }] of asksIn(edited)) {
+  for (const [question, { choices = [], version }] of questionsIn(edited)) {
     // Ticks for another version do not count by themselves.
     if (earlier.get(question)?.version !== version) continue;
 

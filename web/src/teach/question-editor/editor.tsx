@@ -3,8 +3,8 @@ import { useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import { splitAtLogs, splitAtTables } from '../../share/text-blocks';
-import { TextWithTables } from '../../lessons/sheet/tables';
-import { TaskText } from '../../lessons/sheet/task-text';
+import { TextWithTables } from '../../lessons/questions/tables';
+import { TaskText } from '../../lessons/questions/task-text';
 import { randomId } from '../../share/assignment-id';
 import { ScopedNotices } from '../../state/browser/notices';
 import { isStorageRefusing } from '../../state/browser/saved-work';
@@ -13,7 +13,7 @@ import { GrowingText } from '../../ui/growing-text';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { Menu } from '../../ui/menu';
-import noRunCss from '../../lessons/sheet/no-run.css?inline';
+import noRunCss from '../../lessons/questions/no-run.css?inline';
 import {
   allDrafts,
   closeEditor,
@@ -76,7 +76,7 @@ export function Editor({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   );
 
   return (
-    <div class={noRun ? 'ask no-run' : 'ask'}>
+    <div class={noRun ? 'question-editor no-run' : 'question-editor'}>
       <Head />
       <StorageQuestion>
         {start === null && !noRun ? (
@@ -115,7 +115,7 @@ function Head() {
   const drafts = others.map((draft) => ({ text: titleOf(draft), run: () => switchTo(draft) }));
 
   return (
-    <header class="ask-head">
+    <header class="question-editor-head">
       <h2 ref={heading} class="eyebrow" tabIndex={-1}>
         Write questions
       </h2>
@@ -185,8 +185,8 @@ function Body() {
   useLayoutEffect(() => () => undoNotices.end(), []);
 
   return (
-    <div class="ask-body">
-      <div class="ask-title">
+    <div class="question-editor-body">
+      <div class="question-editor-title">
         <input
           type="text"
           aria-label="Title"
@@ -196,7 +196,10 @@ function Body() {
           value={title}
           onInput={(event) => edit({ title: event.currentTarget.value })}
         />
-        <label class="ask-check quiet-text" title="Students see only your text and your questions">
+        <label
+          class="question-editor-check quiet-text"
+          title="Students see only your text and your questions"
+        >
           <input type="checkbox" checked={noRun} onChange={toggleRun} />
           No run
         </label>
@@ -208,7 +211,7 @@ function Body() {
         set={(text) => edit({ text })}
       />
       {(hasTable(text) || splitAtLogs(text).length > 1) && (
-        <div class="ask-preview" role="group" aria-label="What students see">
+        <div class="question-editor-preview" role="group" aria-label="What students see">
           <TaskText of={text} />
         </div>
       )}
@@ -229,7 +232,7 @@ function AddButtons() {
   );
 
   return (
-    <div class={isEmpty ? 'ask-kinds' : 'ask-buttons'}>
+    <div class={isEmpty ? 'question-editor-kinds' : 'question-editor-buttons'}>
       {kinds.map((kind) => (
         <button key={kind} title={isEmpty ? undefined : KIND_HINTS[kind]} onClick={() => addItem(kind)}>
           <span>+ {KIND_NAMES[kind]}</span> {isEmpty && <small>{KIND_HINTS[kind]}</small>}
@@ -237,7 +240,7 @@ function AddButtons() {
       ))}
       {isFull && <span class="quiet-text">A task has at most {MAX.questions} questions.</span>}
       {!isEmpty && (
-        <span class="ask-link quiet-text">
+        <span class="question-editor-link quiet-text">
           <Icon name="key" /> hidden in assignments
         </span>
       )}
@@ -259,8 +262,15 @@ function ItemCard({ item, nth }: { item: Item; nth: number }) {
   }, []);
 
   return (
-    <div ref={card} class="ask-item" data-item={item.kind} role="group" aria-label={name} tabIndex={-1}>
-      <div class="ask-row">
+    <div
+      ref={card}
+      class="question-editor-item"
+      data-item={item.kind}
+      role="group"
+      aria-label={name}
+      tabIndex={-1}
+    >
+      <div class="question-editor-row">
         <h3>{name}</h3>
         {item.kind === 'goal' ? (
           <p class="quiet-text">Solve it on the stage, pause, and tick what is true.</p>
@@ -279,9 +289,9 @@ function ItemCard({ item, nth }: { item: Item; nth: number }) {
           max={MAX.points}
           set={(points) => editItem(item, { points })}
         />
-        <span class="ask-points quiet-text">{item.points === 1 ? 'point' : 'points'}</span>
+        <span class="question-editor-points quiet-text">{item.points === 1 ? 'point' : 'points'}</span>
         {task.value.items.length > 1 && (
-          <span class="ask-move">
+          <span class="question-editor-move">
             <MoveButton name={name} from={nth} direction="up" />
             <MoveButton name={name} from={nth} direction="down" />
           </span>
@@ -290,7 +300,7 @@ function ItemCard({ item, nth }: { item: Item; nth: number }) {
       </div>
       {item.kind !== 'goal' && hasTable(item.says) && (
         <Row>
-          <div class="ask-preview">
+          <div class="question-editor-preview">
             <TextWithTables text={item.says} />
           </div>
         </Row>

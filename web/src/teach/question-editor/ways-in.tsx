@@ -17,7 +17,7 @@ export function WaysIn() {
       <Intro title="Ask your own questions">
         A task can have choices, numbers, written answers, and a goal that students reach on the stage.
       </Intro>
-      <div class="ask-kinds ask-ways">
+      <div class="question-editor-kinds question-editor-ways">
         <button onClick={() => void askAboutRun()}>
           <span>Ask about a run</span>{' '}
           <small>Play a new cluster, and pause it. Students start in exactly that run, at that moment.</small>
@@ -32,7 +32,7 @@ export function WaysIn() {
         </button>
       </div>
       {(drafts.length > 0 || hasFormDraft) && (
-        <section class="ask-drafts" aria-label="Your drafts">
+        <section class="question-editor-drafts" aria-label="Your drafts">
           <h3>Your drafts</h3>
           {drafts.map((draft) => (
             <p key={draft.id}>

@@ -56,7 +56,7 @@ function NumberKey({ question }: { question: Numeric }) {
       />
       <input
         type="text"
-        class="ask-unit"
+        class="question-editor-unit"
         aria-label="Unit"
         placeholder="Unit"
         maxLength={20}
@@ -80,11 +80,11 @@ function ChoiceKey({ choice }: { choice: Choice }) {
     <>
       {hasReplicas ? <ReplicaOptions choice={choice} /> : <OwnOptions choice={choice} />}
       <Row>
-        <label class="ask-check quiet-text">
+        <label class="question-editor-check quiet-text">
           <input type="checkbox" checked={choice.several} onChange={toggleSeveral} />
           Students tick all that apply
         </label>
-        <span class="ask-link">
+        <span class="question-editor-link">
           {hasReplicas && (
             <button class="go" onClick={() => editItem(choice, ownOptions())}>
               Write my own options
@@ -122,7 +122,7 @@ function ReplicaOptions({ choice }: { choice: Choice }) {
   return (
     <Row isKey>
       {choice.options.map(({ id, says }) => (
-        <label key={id} class="ask-chip">
+        <label key={id} class="question-editor-chip">
           <RightTick choice={choice} id={id} name={says} />
           <span>{says}</span>
         </label>
@@ -162,7 +162,7 @@ function OwnOptions({ choice }: { choice: Choice }) {
     });
 
   return (
-    <div ref={list} class="ask-options">
+    <div ref={list} class="question-editor-options">
       {options.map(({ id, says }, nth) => (
         <Row key={id} isKey={right.includes(id)}>
           <RightTick choice={choice} id={id} name={`Option ${nth + 1}`} />
