@@ -14,15 +14,15 @@ const read = (path: string): string => readFileSync(new URL(path, CRATE), 'utf8'
 
 interface Task {
   exercise: string;
-  tag: string;
+  studentName: string;
   key?: string;
 }
 
 /** The page cannot reveal these, so they are known only for the pinned students, without a salt. */
-function pinnedAnswers({ exercise, tag }: Task): ReplicaAnswer[] {
+function pinnedAnswers({ exercise, studentName }: Task): ReplicaAnswer[] {
   const lines = read('what-if/src/replica/pinned.txt').trim().split('\n');
   const cases = lines.map((line) => JSON.parse(line) as [string, string, unknown, ReplicaAnswer]);
-  return cases.filter(([id, name]) => id === exercise && name === tag).map((pinned) => pinned[3]);
+  return cases.filter(([id, name]) => id === exercise && name === studentName).map((pinned) => pinned[3]);
 }
 
 function solved(task: Task): string {
@@ -56,10 +56,14 @@ export function untouched(task: Task): string {
 }
 
 /** The files of a submission, by their names. */
-export function answersTo(assignment: Assignment, tag = 'Ann', work = solved): Record<string, string> {
+export function answersTo(
+  assignment: Assignment,
+  studentName = 'Ann',
+  work = solved,
+): Record<string, string> {
   const files = idsOfTasks(assignment).map((exercise): [string, string] => {
     const answer = JSON.parse(
-      work({ exercise, tag, ...(assignment.key && { key: assignment.key }) }),
+      work({ exercise, studentName, ...(assignment.key && { key: assignment.key }) }),
     ) as object;
     return [`${exercise}.json`, JSON.stringify({ ...answer, made_for: nameOfAssignment(assignment) })];
   });

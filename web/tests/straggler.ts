@@ -47,13 +47,13 @@ export const sealed = (changes: object = {}, salt = SALT, keys = KEYS): string =
 export function submission(
   given: Record<string, string>,
   {
-    tag = 'Ana',
+    studentName = 'Ana',
     exercise = sealed(),
     run = SOLUTION,
-  }: { tag?: string; exercise?: string; run?: object } = {},
+  }: { studentName?: string; exercise?: string; run?: object } = {},
 ): string {
   const answers = Object.entries(given).map(([question, answer]) => ({ question, answer }));
-  return askExercise({ ask: 'submission', exercise, tag, answers, ...run });
+  return askExercise({ ask: 'submission', exercise, studentName, answers, ...run });
 }
 
 export const assignmentFile = (exercise = sealed()): string =>

@@ -35,7 +35,7 @@ pub struct Judgement {
     #[cfg_attr(target_arch = "wasm32", tsify(type = "ExerciseSummary['kind'] | 'puzzles' | 'what-if' | ''"))]
     pub kind: &'static str,
     /// The student's name, from the submission.
-    #[serde(rename = "tag")]
+    #[serde(rename = "studentName")]
     pub student_name: String,
     /// 1 if solved, 0 if it could not be judged. Otherwise the share of parts met, ignoring those that doing
     /// nothing meets too.

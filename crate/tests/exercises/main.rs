@@ -43,7 +43,7 @@ fn text_of(json: &Json, key: &str) -> String {
 
 /// What a student's page would submit for this.
 fn submitted(exercise: &Exercise, done: &Json) -> String {
-    let student = Student { name: text_of(done, "tag"), draw: text_of(done, "draw") };
+    let student = Student { name: text_of(done, "studentName"), draw: text_of(done, "draw") };
     let key = Salt::new("").assignment_key();
     let work = Work::read(done, "work", exercise).unwrap_or_else(|bad| panic!("{}: {bad}", exercise.id));
     // Refused work has no run, but its submission still claims one.
@@ -157,7 +157,7 @@ fn every_student_has_a_leader_to_predict() {
             .into_iter()
             .filter(|leader| {
                 let answers = r#"[{ "question": "leader", "answer": "?" }]"#.replace('?', leader);
-                let done = format!(r#"{{ "tag": "student {number}", "answers": {answers} }}"#);
+                let done = format!(r#"{{ "studentName": "student {number}", "answers": {answers} }}"#);
                 judged(&exercise, &Json::parse(&done).expect("it is JSON")).parts[0].met
             })
             .collect();
@@ -191,7 +191,8 @@ fn rewording_an_event_does_not_change_a_stored_goal() {
             { "says": "New words match.", "holds": "ever(says \"votes from\")" }
         ] }"#,
     );
-    let done = Json::parse(r#"{ "tag": "Ada", "actions": [], "until_ms": 1000 }"#).expect("it is JSON");
+    let done =
+        Json::parse(r#"{ "studentName": "Ada", "actions": [], "until_ms": 1000 }"#).expect("it is JSON");
     let judgement = judge(&|_| Some(stored.clone()), &submitted(&stored, &done), &Salt::new(""));
     assert_eq!(judgement.verdict, HandInVerdict::Solved, "{}", judgement.reason);
 }

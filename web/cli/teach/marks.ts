@@ -83,7 +83,7 @@ function withMarksForMerge(rows: readonly Row[], marks: readonly Mark[]): Result
   );
 
   return rows.map((row) => {
-    const named = lookUp(byOwner, [keyOfName(row.tag), ...row.uploaders.map(({ key }) => key)]);
+    const named = lookUp(byOwner, [keyOfName(row.studentName), ...row.uploaders.map(({ key }) => key)]);
     const own = named.filter(({ kind, task }) => kind === 'missing' || task === row.exercise);
     return { ...resultIn(row), ...(own.length > 0 && { marks: own.map(fieldsOfMark) }) };
   });

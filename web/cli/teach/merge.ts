@@ -17,6 +17,7 @@ import { readMarks } from './marks';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { Failure, OK, WRONG } from '../status';
 import { isAssignmentName } from '../../src/share/assignment-id';
+import { resultInJson } from './result-json';
 
 const OPTIONS = { ...resultOptions, junit: output('other', "write test's results as JUnit XML") };
 
@@ -185,6 +186,7 @@ async function readShard(name: string, programs?: ProgramResults): Promise<Shard
   for (const [nth, line] of lines.entries()) {
     if (line.trim() === '') continue;
     const result = parsedOrNothing(line);
+    const graded = resultInJson(result);
     const isLast = nth === lines.length - 1;
     const beginsAsResult = LINE_STARTS.some(
       (start) => line.startsWith(start) || (isLast && start.startsWith(line)),
@@ -193,7 +195,7 @@ async function readShard(name: string, programs?: ProgramResults): Promise<Shard
     const isOfTest = (result as { command?: unknown } | null | undefined)?.command === 'test';
     if (programs?.isTested(result)) shard.tested.push(result);
     else if (isOfTest) throw new Failure(`${name}: line ${nth + 1}: this result of test --json is damaged`);
-    else if (isResult(result)) shard.results.push(migratedResult(result));
+    else if (isResult(graded)) shard.results.push(migratedResult(graded));
     else if (programs?.isSearched(result)) shard.results.push(result);
     else if (result === undefined && beginsAsResult) {
       warn(`${name}: line ${nth + 1} was cut off or damaged, so it is skipped. Run that shard again`);
@@ -217,8 +219,11 @@ function parsedOrNothing(text: string): unknown {
 
 function isResult(result: unknown): result is Result {
   if (typeof result !== 'object' || result === null) return false;
-  const { file, verdict, reason, exercise, tag, sequence, score, actions, parts } = result as Partial<Result>;
-  const texts = [file, verdict, reason, exercise, tag, sequence].every((text) => typeof text === 'string');
+  const { file, verdict, reason, exercise, studentName, sequence, score, actions, parts } =
+    result as Partial<Result>;
+  const texts = [file, verdict, reason, exercise, studentName, sequence].every(
+    (text) => typeof text === 'string',
+  );
   return (
     texts &&
     typeof score === 'number' &&

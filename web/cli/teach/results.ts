@@ -27,6 +27,7 @@ import { refuseUnknownAssignment } from './homework';
 import { applyMarks, itemLines } from './marks';
 import { plain, print, warn } from '../output';
 import { Failure, FOUND, OK } from '../status';
+import { resultAsJson } from './result-json';
 
 /** The output options that `verify` and `merge` share. */
 export const resultOptions = {
@@ -89,7 +90,7 @@ export async function outputResults(
   failures.push(...(await written(isShard ? results : all, wanted, titles, writingGrades)));
 
   let text = '';
-  if (wanted.json === true) text = all.map((result) => `${JSON.stringify(result)}\n`).join('');
+  if (wanted.json === true) text = all.map((result) => `${resultAsJson(result)}\n`).join('');
   else if (![wanted.csv, wanted.gradescope, wanted.grades].includes('-')) text = inWords(results, titles);
 
   // The doubts come last, where the teacher sees them. They don't wait for a pipe, which may close.
@@ -255,7 +256,7 @@ function inDetail(result: Result): string {
     ({ says, met, measured }) =>
       `${met ? 'met' : 'not met'}: ${says}${measured === undefined ? '' : ` (${measured})`}`,
   );
-  const whose = result.tag === '' ? '' : `, by ${plain(result.tag)}`;
+  const whose = result.studentName === '' ? '' : `, by ${plain(result.studentName)}`;
   const why = result.reason === '' ? '' : `: ${result.reason}`;
   return [`${result.verdict}${whose}${why}`, ...parts].join('\n');
 }
@@ -263,8 +264,8 @@ function inDetail(result: Result): string {
 /** A line for each result, and a summary. */
 function inWords(results: readonly Result[], titles: ReadonlyMap<string, string>): string {
   const lines = results.map(
-    ({ file, tag, exercise, verdict, reason }) =>
-      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(titles.get(exercise) ?? exercise)}`}${tag === '' ? '' : ` of ${plain(tag)}`}${
+    ({ file, studentName, exercise, verdict, reason }) =>
+      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(titles.get(exercise) ?? exercise)}`}${studentName === '' ? '' : ` of ${plain(studentName)}`}${
         reason === '' ? '' : `: ${plain(reason)}`
       }`,
   );

@@ -14,7 +14,7 @@ import type { AssignmentName } from '../../src/share/assignment-id';
 export function nameWarnings(results: readonly Result[], uploaders: readonly Person[]): string[] {
   if (uploaders.length === 0) return [];
   const names = uploaders.map(({ name }) => name).join(' and ');
-  return [...new Set(results.map(({ tag }) => tidy(tag)))]
+  return [...new Set(results.map(({ studentName }) => tidy(studentName)))]
     .filter((typed) => typed !== '' && !uploaders.some((person) => fitsPerson(typed, person)))
     .map((typed) => plain(`Check the name: ${names} uploaded work made under the name "${typed}".`));
 }

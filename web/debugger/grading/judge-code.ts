@@ -55,7 +55,7 @@ export async function judgeCode(text: string, options: JudgeOptions): Promise<Om
   const submission = readCodeSubmission(text);
   if ('place' in submission)
     return { ...BLANK, verdict: 'unreadable', reason: `${submission.place}: ${submission.message}` };
-  const known = { ...BLANK, exercise: submission.step, tag: submission.tag };
+  const known = { ...BLANK, exercise: submission.step, studentName: submission.studentName };
   const steps = [...options.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
   const step = steps.find(({ id }) => id === submission.step);
   if (!step)

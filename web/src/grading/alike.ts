@@ -7,7 +7,7 @@ import { keyOfName } from './class/names/names';
 
 interface Deeds {
   exercise: string;
-  tag: string;
+  studentName: string;
   /** The actions in words, separated by commas; empty if there are none. */
   sequence: string;
 }
@@ -36,10 +36,10 @@ export function firstAlike(all: readonly Deeds[]): number[] {
 }
 
 /** Two submissions are alike if they have one of these in common. */
-function traits({ exercise, tag, sequence }: Deeds): string[] {
+function traits({ exercise, studentName, sequence }: Deeds): string[] {
   if (sequence === '') return [];
   const deeds = sequence.split(', ');
-  if (deeds.length < LONG) return [`${exercise}\n${sequence}\n${keyOfName(tag)}`];
+  if (deeds.length < LONG) return [`${exercise}\n${sequence}\n${keyOfName(studentName)}`];
 
   const variants = [sequence, renamed(deeds)];
   if (deeds.length < TOO_LONG) {

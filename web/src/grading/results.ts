@@ -134,7 +134,7 @@ export interface ShardNumber {
 export const BLANK: Omit<Result, 'file' | 'verdict' | 'reason'> = {
   exercise: '',
   kind: '',
-  tag: '',
+  studentName: '',
   score: 0,
   parts: [],
   actions: 0,
@@ -218,7 +218,7 @@ function ranksOf(results: readonly Result[]): Map<Result, number> {
 
 const COLUMNS = [
   ['file', 'file'],
-  ['tag', 'tag'],
+  ['tag', 'studentName'],
   ['exercise', 'exercise'],
   ['verdict', 'verdict'],
   ['score', 'score'],

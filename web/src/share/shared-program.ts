@@ -17,6 +17,7 @@ import {
   textAt,
   integerAt,
 } from './untrusted';
+import { withKeyRenamed } from '../files/json-object';
 
 export interface SharedProgram extends FileExtras, Program {
   /**
@@ -89,21 +90,23 @@ export async function readProgramLink(fragment: string): Promise<SharedProgram |
 /** What a student submits for a step. It claims no result: the judge runs it. */
 export interface CodeSubmission extends FileExtras, Program {
   step: string;
-  tag: string;
+  studentName: string;
   /** Which version of a teacher's step it answers. Files from release 1.0.0 do not say. */
   version?: string;
 }
 
 const SUBMISSION: FileFormat = { name: 'raft_playground_code', version: 1, holds: 'code', maxBytes: 200_000 };
 
-export const codeSubmissionFile = (submission: CodeSubmission): string => fileOf(SUBMISSION, submission);
+export const codeSubmissionFile = (submission: CodeSubmission): string =>
+  fileOf(SUBMISSION, withKeyRenamed(submission, 'studentName', 'tag'));
 
 export const readCodeSubmission = (text: string): CodeSubmission | BadInput =>
   readFile<CodeSubmission>(text, SUBMISSION, (value, place) => {
     const all = objectAt(value, place);
-    const [step, tag] = [textAt(all['step'], `${place}.step`, 60), textAt(all['tag'], `${place}.tag`, 100)];
+    const step = textAt(all['step'], `${place}.step`, 60);
+    const studentName = textAt(all['tag'], `${place}.tag`, 100);
     const { version } = all;
-    return { ...programIn(all, place), step, tag, ...(typeof version === 'string' && { version }) };
+    return { ...programIn(all, place), step, studentName, ...(typeof version === 'string' && { version }) };
   });
 
 const textsAt = (value: unknown, place: string): Record<string, string> =>

@@ -17,7 +17,12 @@ function filesOfClass(students: number) {
     const files: Record<string, Uint8Array> = {};
     for (const answer of ANSWERS) {
       const exercise = `puzzles-v1-${answer.question}-medium-1`;
-      const text = askExercise({ ask: 'submission', exercise, tag: `Student ${id}`, answers: [answer] });
+      const text = askExercise({
+        ask: 'submission',
+        exercise,
+        studentName: `Student ${id}`,
+        answers: [answer],
+      });
       files[`${exercise}.json`] = strToU8(text);
     }
     uploads[`student${id}_${id}_900${id}_work.zip`] = zipSync(files);

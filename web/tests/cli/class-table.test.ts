@@ -133,25 +133,27 @@ const profileOf = (person: number): string => String(person).padStart(16, '0');
 
 /** The student has the assignment as it is now. The file is named as in an export from Canvas. 201 is a second Ana. */
 async function upload(
-  tag: string,
+  studentName: string,
   given: Record<string, string>,
   run: object = SOLUTION,
-  account = `${101 + NAMES.indexOf(tag)}`,
+  account = `${101 + NAMES.indexOf(studentName)}`,
 ): Promise<void> {
   const made_for = { identity: form.identity.value, title: 'Homework', tasks: ['straggler'] };
-  const file = submission(given, { tag, run, exercise: form.ownTasks.value[0]!.text });
-  const profile = profileOf(account === '201' ? NAMES.length : NAMES.indexOf(tag));
+  const file = submission(given, { studentName, run, exercise: form.ownTasks.value[0]!.text });
+  const profile = profileOf(account === '201' ? NAMES.length : NAMES.indexOf(studentName));
   await deliver(
-    { name: tag, account },
+    { name: studentName, account },
     JSON.stringify({ ...(JSON.parse(file) as object), made_for, profile }),
   );
 }
 
 /** Without an account, the file comes by itself. */
-async function deliver({ name: tag, account }: Omit<Sender, 'person'>, text: string): Promise<void> {
+async function deliver({ name: studentName, account }: Omit<Sender, 'person'>, text: string): Promise<void> {
   attachment += 1;
   const name =
-    account === '' ? `mail${attachment}.json` : `${tag.toLowerCase()}_${account}_${attachment}_answer.json`;
+    account === ''
+      ? `mail${attachment}.json`
+      : `${studentName.toLowerCase()}_${account}_${attachment}_answer.json`;
   await writeFile(at(`class/${name}`), text);
   await drop(name, text);
 }
@@ -787,7 +789,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
     }));
     const given = Object.fromEntries(answers.map(({ question, value }) => [`q${question}`, String(value)]));
     const file = JSON.parse(
-      submission(given, { tag: sender.name, exercise: handout.text, run: {} }),
+      submission(given, { studentName: sender.name, exercise: handout.text, run: {} }),
     ) as object;
     const made_for = { identity: week.identity, title: week.identity, tasks: [week.task] };
 
@@ -818,12 +820,12 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   async function correctKey(): Promise<void> {
     const question = below(2);
     const versions = graded.model.earlierVersions(question);
-    const offered = earlierQuestions(graded.task).filter(({ ask }) => ask.id === `q${question}`);
+    const offered = earlierQuestions(graded.task).filter((one) => one.question.id === `q${question}`);
     expect(offered).toHaveLength(versions.length);
     if (versions.length === 0) return;
 
     const nth = below(versions.length);
-    expect(versions[nth]!.words).toContain(offered[nth]!.ask.says);
+    expect(versions[nth]!.words).toContain(offered[nth]!.question.says);
     versions[nth]!.key = 1 + below(2);
     await correctEarlierKey(offered[nth]!, { value: versions[nth]!.key });
   }

@@ -12,13 +12,15 @@ import { randomBelow, seeds } from '../unit/random';
 import { inEmptyFolders, write } from './scratch';
 import { cli, CONTROL, expectRefusal } from './outputs';
 import { skipWithout } from '../system';
+import { resultAsJson } from '../../cli/teach/result-json';
 
 inEmptyFolders();
 
 const solved = (file: string, more: object = {}): string =>
-  `${JSON.stringify({ ...unjudged(file, ''), verdict: 'solved', ...more })}\n`;
+  `${resultAsJson({ ...unjudged(file, ''), verdict: 'solved', ...more })}\n`;
 
-const solvedBy = (tag: string): string => solved(`${tag}.json`, { tag, exercise: 'two-leaders', score: 1 });
+const solvedBy = (studentName: string): string =>
+  solved(`${studentName}.json`, { studentName, exercise: 'two-leaders', score: 1 });
 
 describe('an output', () => {
   test.each([

@@ -36,12 +36,12 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true }));
 
 /** For each puzzle: a right answer, a wrong one, or none. */
-function answered(tag: string, rights: (boolean | null)[]): string {
-  const answers = askExercise({ ask: 'puzzles', exercise: SET, tag }).map(({ answer }, nth) => {
+function answered(studentName: string, rights: (boolean | null)[]): string {
+  const answers = askExercise({ ask: 'puzzles', exercise: SET, studentName }).map(({ answer }, nth) => {
     if (rights[nth] === null) return null;
     return rights[nth] ? answer : { question: 'winners' as const, winners: [] };
   });
-  return askExercise({ ask: 'submission', exercise: SET, tag, answers });
+  return askExercise({ ask: 'submission', exercise: SET, studentName, answers });
 }
 
 /** What each platform puts before the name of a student's file. */
@@ -69,10 +69,10 @@ test.each(cases)(
     const expected = NAMES.map((name, id) => {
       const rights = [0, 1, 2].map(() => below(3) > 0);
       const computers = rights.map(() => below(2));
-      const tag = platform === 'email' ? name : name.split(' ')[0]!;
+      const studentName = platform === 'email' ? name : name.split(' ')[0]!;
       for (const computer of [0, 1]) {
         const text = answered(
-          tag,
+          studentName,
           rights.map((right, nth) => (computers[nth] === computer ? right : null)),
         );
         const upload = `${PREFIXES[platform]!(name, id)}${computer}.zip`;
@@ -301,12 +301,14 @@ test('without a list, the options say whether two uploads with one name are one 
 });
 
 test('a private file is enough to grade an assignment with a salt, with its keys in any order', async () => {
-  const [salt, tag] = ['between us', 'Ann Lee'];
+  const [salt, studentName] = ['between us', 'Ann Lee'];
   const key = askExercise({ ask: 'key', salt });
-  const answers = askExercise({ ask: 'puzzles', exercise: SET, tag, key }).map(({ answer }) => answer);
+  const answers = askExercise({ ask: 'puzzles', exercise: SET, studentName, key }).map(
+    ({ answer }) => answer,
+  );
   const upload = await write(
     'private/a.json',
-    askExercise({ ask: 'submission', exercise: SET, tag, key, answers }),
+    askExercise({ ask: 'submission', exercise: SET, studentName, key, answers }),
   );
 
   const assignment = { title: 'Week 5', key, lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } };
@@ -397,7 +399,7 @@ test('verify, merge and the autograder give the reasons for a conflict and a rem
       'W_alee_attempt_2026-12-04-11-00-00_b.json': askExercise({
         ask: 'submission',
         exercise: removed,
-        tag: 'Ann Lee',
+        studentName: 'Ann Lee',
         answers: [{ question: 'safe', index: 1 }],
       }),
     }),
@@ -446,7 +448,7 @@ test('verify and the autograder count only the cases of â€œYou are the replicaâ€
     const answers = lines
       .filter(([id]) => id === exercise)
       .map((line, nth) => (nth < count ? line[3] : null));
-    return askExercise({ ask: 'submission', exercise, tag: 'Ann', answers });
+    return askExercise({ ask: 'submission', exercise, studentName: 'Ann', answers });
   };
 
   const file = await write(

@@ -11,6 +11,7 @@ import type { Assignment } from '../../src/share/assignment';
 import { assignmentFileOf, readAssignmentFile } from '../../src/share/assignment-link';
 import { call, CLI } from '../command-line';
 import { assignmentFile, KEYS, RIGHT, SALT, sealed, submission } from '../straggler';
+import { resultInJson } from '../../cli/teach/result-json';
 
 let folder: string;
 const at = (name: string): string => join(folder, name);
@@ -23,12 +24,12 @@ beforeAll(async () => {
   await writeFile(at('course.json'), assignmentFile());
   await writeFile(at('roster.csv'), 'Name\nAna\nBen\n');
   await writeFile(at('class/ana.json'), submission({ ...RIGHT, why: 'Behind.\nComment: \u001b[2J' }));
-  await writeFile(at('class/ben.json'), submission({ ...RIGHT, why: 'Ahead.' }, { tag: 'Ben' }));
+  await writeFile(at('class/ben.json'), submission({ ...RIGHT, why: 'Ahead.' }, { studentName: 'Ben' }));
 
   const { stdout } = await call([...verify(), '--json']);
   await writeFile(at('shard.jsonl'), stdout);
 
-  const ana = JSON.parse(stdout.split('\n')[0]!) as Result;
+  const ana = resultInJson(JSON.parse(stdout.split('\n')[0]!)) as Result;
   const marks = marksFileOf([
     { ...answerId(ana, ana.items![3]!), share: 0.75, comment: 'Which log?', at: 1 },
   ]);

@@ -30,7 +30,7 @@ function resultsIn({ path, typed, profile, quiz, run }: Zip): Result[] {
     file: `${path}/${exercise}.json`,
     verdict: 'unsolved',
     reason: '',
-    tag: typed,
+    studentName: typed,
     exercise,
     digest,
     made_for: NAME,

@@ -39,7 +39,7 @@ beforeAll(async () => {
       actions: { at_ms: number; do: string }[];
       until_ms: number;
     };
-    return askExercise({ ask: 'submission', exercise, tag: 'ada', ...done });
+    return askExercise({ ask: 'submission', exercise, studentName: 'ada', ...done });
   };
   solved = await solutionOf('04', 'two-leaders');
   solvedToo = await solutionOf('02', 'stop-the-cluster');
@@ -94,6 +94,9 @@ describe('verify', () => {
       ['within/boast.json', 'tampered'],
     ]);
     expect(status).toBe(1);
+    expect(stdout).toContain('"tag":"ada"');
+    expect(stdout).not.toContain('studentName');
+
     const alone = await called('verify', join(submissions, 'ada.json'));
     expect(alone.status).toBe(0);
   });
@@ -170,7 +173,7 @@ describe('verify', () => {
       actions: TimedAction[];
       until_ms: number;
     };
-    const submission = askExercise({ ask: 'submission', exercise, tag: 'ada', actions, until_ms });
+    const submission = askExercise({ ask: 'submission', exercise, studentName: 'ada', actions, until_ms });
     await writeFile(join(week, 'ada.json'), submission);
     for (const [name, text] of [
       ['week-5.course.json', JSON.stringify({ raft_playground_course: 1, course: assignment })],
@@ -299,9 +302,12 @@ test('both Unicode spellings of a salt are one salt, and an assignment file deci
     );
     const other = spellings.find((one) => one !== made)!;
     for (const [hand_in, more] of [
-      [askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', key, draw: '1', answers }), []],
       [
-        askExercise({ ask: 'submission', exercise: 'tune-timeouts', tag: 'ada', key, settings }),
+        askExercise({ ask: 'submission', exercise: 'who-wins', studentName: 'ada', key, draw: '1', answers }),
+        [],
+      ],
+      [
+        askExercise({ ask: 'submission', exercise: 'tune-timeouts', studentName: 'ada', key, settings }),
         ['--exercise', assignment],
       ],
     ] as const) {

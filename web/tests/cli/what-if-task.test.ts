@@ -21,7 +21,9 @@ const textOf = (task: WhatIfTask) =>
 
 const answerFile = (exercise: string, response: WhatIfResponse) =>
   JSON.stringify({
-    ...(JSON.parse(askExercise({ ask: 'submission', exercise, tag: 'Ann', answers: [response] })) as object),
+    ...(JSON.parse(
+      askExercise({ ask: 'submission', exercise, studentName: 'Ann', answers: [response] }),
+    ) as object),
     profile: '0123456789abcdef',
   });
 

@@ -14,6 +14,7 @@ import { randomBelow, sampleSize, seeds } from '../unit/random';
 import { realCore } from '../unit/real-core';
 import { totalOf, TROUBLES, weekOf, type Decision, type Trouble, type Week } from './people';
 import { listFileOf, resultsOf, Teacher, type Seen } from './teacher';
+import { resultAsJson } from '../../cli/teach/result-json';
 
 let folder: string;
 
@@ -110,7 +111,7 @@ async function mergedTotals(week: Week, marks: readonly Mark[]): Promise<string[
     const own = resultsOf(week).filter((_, nth) => nth % 3 === part - 1);
     const results = own.map((result) => ({ ...result, shard: { part, of: 3 } }));
     const marked = applyMarks(results, { set: null, titles: new Map(), marks: latestMarks(marks) });
-    shards.push(await write(`${part}.jsonl`, marked.map((result) => JSON.stringify(result)).join('\n')));
+    shards.push(await write(`${part}.jsonl`, marked.map(resultAsJson).join('\n')));
   }
 
   const options = [

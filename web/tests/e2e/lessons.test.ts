@@ -125,7 +125,7 @@ test.for([
   }
   await she.picks('Options', 'Save a submission');
   await exercise(she).getByLabel('Name or ID').waitFor();
-  await expect.poll(() => outOfSight(she, '#tag')).toBe(0);
+  await expect.poll(() => outOfSight(she, '#student-name')).toBe(0);
 });
 
 test('a phone in landscape shows lesson, stage and tools side by side, and a panel replaces the lesson', async ({

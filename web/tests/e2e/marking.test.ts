@@ -21,8 +21,8 @@ const withProfile = (file: string): string =>
 
 const classFiles = (bensText = 'No idea.') => ({
   'ana.json': submission({ ...RIGHT, why: MARKUP }),
-  'ben.json': withProfile(submission({ ...RIGHT, why: bensText }, { tag: 'Ben' })),
-  'cy.json': submission(RIGHT, { tag: 'Cy' }),
+  'ben.json': withProfile(submission({ ...RIGHT, why: bensText }, { studentName: 'Ben' })),
+  'cy.json': submission(RIGHT, { studentName: 'Cy' }),
 });
 
 async function drop(page: Page, texts: Record<string, string | Buffer>): Promise<void> {
@@ -117,7 +117,7 @@ test('the teacher overrules the grader, and releases her answers and reasons', a
   const page = await open({ at: '#teach' });
   await grade(page, {
     'ana.json': submission({ who: 's1', when: 'about 1165' }),
-    'ben.json': submission({ who: 's1', when: '1165' }, { tag: 'Ben' }),
+    'ben.json': submission({ who: 's1', when: '1165' }, { studentName: 'Ben' }),
   });
   await expect.poll(totals(page)).toEqual(['3', '4']);
 
@@ -154,8 +154,8 @@ test('a class list is decoded, confirmed, matched by hand and saved', async ({ o
   };
   const gradebook = async () => readFile(await saved(page, () => press(page, 'Save gradebook')), 'utf8');
   await grade(page, {
-    'jo.json': submission(RIGHT, { tag: 'Jörg Şahin' }),
-    'peggy.json': submission(RIGHT, { tag: 'Peggy' }),
+    'jo.json': submission(RIGHT, { studentName: 'Jörg Şahin' }),
+    'peggy.json': submission(RIGHT, { studentName: 'Peggy' }),
   });
   await expect.poll(totals(page)).toEqual(['6', '6']);
 

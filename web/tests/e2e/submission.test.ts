@@ -41,7 +41,7 @@ test('the autograder from the page grades a submission with the points of the fo
     await write(`source/${name}`, bytes);
 
   (await realCore())();
-  const ann = { exercise: PUZZLES, tag: 'Ann', key: askExercise({ ask: 'key', salt: 'between us' }) };
+  const ann = { exercise: PUZZLES, studentName: 'Ann', key: askExercise({ ask: 'key', salt: 'between us' }) };
   const answers = askExercise({ ask: 'puzzles', ...ann }).map(({ answer }, nth) => (nth < 2 ? answer : null));
   const answered = strToU8(askExercise({ ask: 'submission', ...ann, answers }));
   await write('submission/week-5-ann.zip', zipSync({ [`${PUZZLES}.json`]: answered }));
@@ -94,7 +94,7 @@ test('an unpacked submission brings its drafts, like its zip, also beside anothe
 
   (await realCore())();
   const run = { actions: [], until_ms: 100 };
-  const answer = askExercise({ ask: 'submission', exercise: 'stop-the-cluster', tag: 'Ada', ...run });
+  const answer = askExercise({ ask: 'submission', exercise: 'stop-the-cluster', studentName: 'Ada', ...run });
   const draft = JSON.stringify({ ...run, actions: [{ at_ms: 50, do: 'crash', replica: 'S1' }] });
   await writeFile(join(folder, 'stop-the-cluster.json'), answer);
   await writeFile(join(folder, RECORD_FILE), JSON.stringify({ tasks: { 'stop-the-cluster': { draft } } }));

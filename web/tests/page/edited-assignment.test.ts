@@ -7,13 +7,13 @@ import { test } from './page';
 
 function upload(exercise: string, hour: number, isRight: boolean) {
   const key = askExercise({ ask: 'key', salt: SALT });
-  const answers = askExercise({ ask: 'puzzles', exercise, key, tag: 'Ann' }).map(({ answer }) =>
+  const answers = askExercise({ ask: 'puzzles', exercise, key, studentName: 'Ann' }).map(({ answer }) =>
     isRight ? answer : { question: 'winners' as const, winners: [] },
   );
   return {
     name: `Week 5_alee_attempt_2026-12-04-${hour}-00-00_a.json`,
     mimeType: 'application/json',
-    buffer: Buffer.from(askExercise({ ask: 'submission', exercise, key, tag: 'Ann', answers })),
+    buffer: Buffer.from(askExercise({ ask: 'submission', exercise, key, studentName: 'Ann', answers })),
   };
 }
 

@@ -20,7 +20,7 @@ const CASES = 'replica-v1-all-12';
 const PUZZLES = 'puzzles-v2-winners-medium-2';
 
 function classFiles() {
-  const whom = { tag: 'Ana', key: askExercise({ ask: 'key', salt: SALT }) };
+  const whom = { studentName: 'Ana', key: askExercise({ ask: 'key', salt: SALT }) };
   const own = sealed({ text: `These are the logs.\n${logsBlock('S1: 1 1 2\nS2: 1 1 2\nS3: 1')}` });
   const whatIf = textOfQuestion({
     id: 'change',

@@ -31,7 +31,7 @@ test('the feedback shows the missed cases, and Raft’s answers only if the teac
   expect(assignment.points).toEqual({ [CASES]: 8 });
 
   // Ann rejects every request, and leaves out the last case.
-  const task = { exercise: CASES, key: assignment.key!, tag: 'Ann' };
+  const task = { exercise: CASES, key: assignment.key!, studentName: 'Ann' };
   const answers = askExercise({ ask: 'cases', ...task }).map(({ term, role, message }, nth) =>
     nth < 3 ? { term: Math.max(term, message.term), role, reply: false } : null,
   );

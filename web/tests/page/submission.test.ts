@@ -37,7 +37,12 @@ test('a student answers her own puzzles, and one file earns their points', async
   await list.getByText(/Type your name/).waitFor();
   await list.getByLabel('Name or ID').fill('Ann');
   await student.keyboard.press('Tab');
-  const [first] = askExercise({ ask: 'puzzles', exercise: PUZZLES, key: assignment.key!, tag: 'Ann' });
+  const [first] = askExercise({
+    ask: 'puzzles',
+    exercise: PUZZLES,
+    key: assignment.key!,
+    studentName: 'Ann',
+  });
   const winners = first!.answer.question === 'winners' ? first!.answer.winners : [];
   for (const winner of winners) {
     await list.getByRole('checkbox', { name: first!.puzzle.replicas[winner]!.name }).check();

@@ -34,7 +34,7 @@ function privateFile(history: string[], when = 1165): string {
 }
 
 function fileOfWei(profile: number, given: Record<string, string>, version = 'first'): string {
-  const file = JSON.parse(submission(given, { tag: 'Wei Zhang' })) as object;
+  const file = JSON.parse(submission(given, { studentName: 'Wei Zhang' })) as object;
   const made_for = { identity: 'homework-3', title: 'Homework 3', tasks: ['straggler'], version };
   return JSON.stringify({ ...file, made_for, profile: String(profile).repeat(16) });
 }

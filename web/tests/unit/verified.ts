@@ -9,6 +9,7 @@ import type { Judgement } from '../../src/engine/protocol/exercise-protocol';
 import { assignmentFileOf } from '../../src/share/assignment-link';
 import { BUILT } from '../built-files';
 import { ASSIGNMENT, SALT } from './student-browser';
+import { resultInJson } from '../../cli/teach/result-json';
 
 const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
 
@@ -25,6 +26,6 @@ export function verify(texts: readonly string[]): Map<string, Judgement> {
   const lines = stdout.trim().split('\n');
   expect(lines, stderr).toHaveLength(files.size);
 
-  const results = lines.map((line) => JSON.parse(line) as Judgement & { file: string });
+  const results = lines.map((line) => resultInJson(JSON.parse(line)) as Judgement & { file: string });
   return new Map(results.map((result) => [files.get(result.file)!, result]));
 }

@@ -206,7 +206,7 @@ function summaryOf(outcomes: readonly ProjectOutcome[]): string {
 }
 
 function resultsOf(
-  { path, tag, gradescope }: Submission,
+  { path, studentName, gradescope }: Submission,
   outcomes: readonly ProjectOutcome[],
   points: Points,
 ): Result[] {
@@ -215,7 +215,7 @@ function resultsOf(
     ...BLANK,
     ...outcomes[nth]!,
     exercise: test,
-    tag,
+    studentName,
     score: Number(outcomes[nth]!.verdict === 'solved'),
     max_points: maxPoints,
     ...(gradescope && { gradescope }),

@@ -29,7 +29,7 @@ import {
 export interface Submission {
   path: string;
   /** The student's name. It is empty in an export, whose paths name the uploaders. */
-  tag: string;
+  studentName: string;
   gradescope?: GradescopeSubmission;
   /** One folder or zip, or the files that the student uploaded one by one. */
   nodes: TreeNode[];
@@ -68,7 +68,7 @@ export async function submissionsIn(
 function uploaderOfEach(nodes: readonly TreeNode[]): (Uploader | undefined)[] {
   const files = nodes.map(({ path, name }) => {
     const parent = /assignment_\d+_export[/\\]$/.exec(path.slice(0, -name.length))?.[0] ?? '';
-    return { file: parent + name, tag: '' };
+    return { file: parent + name, studentName: '' };
   });
   return uploadersOf(files).map(([uploader]) => uploader);
 }
@@ -144,11 +144,11 @@ async function submissionsAmong(all: readonly TreeNode[]): Promise<Submission[]>
     const gradescope = submissionAt(name, submitters);
     const uploader = uploaders[nth];
 
-    if (gradescope) submissions.push({ path, tag: '', gradescope, nodes: [node] });
+    if (gradescope) submissions.push({ path, studentName: '', gradescope, nodes: [node] });
     else if (uploader) uploads.push({ node, uploader });
-    else if ('list' in node) submissions.push({ path, tag: name, nodes: [node] });
+    else if ('list' in node) submissions.push({ path, studentName: name, nodes: [node] });
     else if (isCode(name) || isArchive(name))
-      submissions.push({ path, tag: name.replace(EXTENSION, ''), nodes: [node] });
+      submissions.push({ path, studentName: name.replace(EXTENSION, ''), nodes: [node] });
     else warn(plain(`${path} was skipped: it is not a folder, a zip or a program`));
   }
 
@@ -177,7 +177,7 @@ function projectsOf(uploads: readonly TreeNode[], ownNames: ReadonlyMap<TreeNode
 
   const renamed = loose.map((node) => ({ ...node, name: ownNames.get(node)! }));
   if (projects.length === 0 || renamed.some(({ name }) => isCode(name))) projects.push(renamed);
-  return projects.map((own) => ({ path: own[0]!.path, tag: '', nodes: own }));
+  return projects.map((own) => ({ path: own[0]!.path, studentName: '', nodes: own }));
 }
 
 /** The project's files by their paths. Throws with the reason if it cannot be unpacked. */

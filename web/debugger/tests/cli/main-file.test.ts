@@ -211,5 +211,5 @@ test.each<[string, Files]>([
   ['all', { Makefile: '', ...TWO }],
 ])('finds %s in %j', async (students, files) => {
   write({ 'all.zip': zipOf(files) });
-  expect((await submissionsIn(['all.zip'], [])).map(({ tag }) => tag).join()).toBe(students);
+  expect((await submissionsIn(['all.zip'], [])).map(({ studentName }) => studentName).join()).toBe(students);
 });

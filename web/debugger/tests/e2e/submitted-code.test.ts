@@ -85,7 +85,7 @@ test('a cell of code opens at the method that the student wrote, with its failin
   const dialog = await dialogOf(page);
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const program = edited('javascript', 'byIndex) >= 0', 'byIndex) > 0');
-  const buffer = Buffer.from(codeSubmissionFile({ step: 'write-vote', tag: 'Ada', ...program }));
+  const buffer = Buffer.from(codeSubmissionFile({ step: 'write-vote', studentName: 'Ada', ...program }));
   await dialog
     .locator('input[type=file]:not([webkitdirectory])')
     .first()

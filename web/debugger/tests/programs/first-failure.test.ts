@@ -15,7 +15,7 @@ import { edited } from './wrong-solutions';
 async function shownToTeacher(program: Program, step: CodingStep) {
   const settings = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], now: 0 };
   let run: FailedRun | undefined;
-  const { reason } = await judgeCode(codeSubmissionFile({ step: step.id, tag: 'ada', ...program }), {
+  const { reason } = await judgeCode(codeSubmissionFile({ step: step.id, studentName: 'ada', ...program }), {
     salt: 'dill',
     own: [programFile({ ...program, ...settings, step })],
     cs3700Tests: [],

@@ -93,7 +93,7 @@ for (const language of ['javascript', 'python'] as const) {
 
 test('a step or a submission with a wrong part is refused with its place', () => {
   const random = seeded(1);
-  const submission = { step: 'write-vote', tag: 'ada', ...complete };
+  const submission = { step: 'write-vote', studentName: 'ada', ...complete };
   for (let round = 0; round < 100; round++) {
     const pick = <T>(...all: T[]): T => all[Math.floor(random() * all.length)]!;
     const odd = pick<unknown>(null, -1, 0.5, [7], { a: 1 }, undefined);

@@ -22,8 +22,8 @@ function write(path: string, text: string): void {
   writeFileSync(join(folder, path), text);
 }
 
-const submission = (where: string, tag: string, program: Program): void =>
-  write(`${where}/${tag}.json`, codeSubmissionFile({ step: 'short', tag, ...program }));
+const submission = (where: string, studentName: string, program: Program): void =>
+  write(`${where}/${studentName}.json`, codeSubmissionFile({ step: 'short', studentName, ...program }));
 
 const complete = starter('javascript', 'complete');
 const step = { ...STEPS[0], id: 'short', schedules: 2 };

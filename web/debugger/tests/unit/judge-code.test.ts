@@ -25,7 +25,12 @@ async function verdictAfter(failures: Error[], changes: Partial<CodingStep> = {}
     };
   }
 
-  const submission = codeSubmissionFile({ ...PROGRAM, step: STEP.id, tag: 'Ann', ...stepVersionOf(STEP) });
+  const submission = codeSubmissionFile({
+    ...PROGRAM,
+    step: STEP.id,
+    studentName: 'Ann',
+    ...stepVersionOf(STEP),
+  });
   const own = [programFile({ ...PROGRAM, ...UNPLAYED, step: { ...STEP, ...changes } })];
   return (await judgeCode(submission, { salt: '', own, cs3700Tests: [], startSandbox })).verdict;
 }

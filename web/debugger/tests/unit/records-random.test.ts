@@ -69,10 +69,10 @@ function resultOf(text: string, verdicts: ReadonlyMap<string, Judgement>): Omit<
   const made_for = assignmentNamedIn(text)!;
   if (!isCode(text)) return { ...verdicts.get(text)!, made_for };
 
-  const { step, tag, ofFile } = readCodeSubmission(text) as CodeSubmission;
+  const { step, studentName, ofFile } = readCodeSubmission(text) as CodeSubmission;
   const checked = ofFile?.['checked'] !== undefined;
   const verdict = checked ? 'solved' : 'unsolved';
-  return { ...BLANK, exercise: step, tag, verdict, reason: '', score: checked ? 1 : 0, made_for };
+  return { ...BLANK, exercise: step, studentName, verdict, reason: '', score: checked ? 1 : 0, made_for };
 }
 
 /** The total in the teacher's class table, where the classmate's files are graded too. */

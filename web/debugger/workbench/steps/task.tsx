@@ -135,7 +135,7 @@ function saveStep(step: CodingStep, name: string): void {
   download(
     file,
     'application/json',
-    codeSubmissionFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files, ofFile }),
+    codeSubmissionFile({ step: step.id, ...stepVersionOf(step), studentName: name, main, files, ofFile }),
   );
 
   noteSavedFile(savedKeyOfOpenWork(), { code: digestOfCode({ main, files }) });

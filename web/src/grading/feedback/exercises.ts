@@ -117,7 +117,7 @@ async function explanationsOf(
 
 /** In a prediction and a bug hunt, each student has another right answer. Empty for other kinds. */
 async function ownAnswersOf(
-  { kind, tag, exercise: id, parts }: Result,
+  { kind, studentName, exercise: id, parts }: Result,
   hand_in: string,
   sources: Sources,
 ): Promise<string[]> {
@@ -133,7 +133,9 @@ async function ownAnswersOf(
     return judged.parts.flatMap(({ says, measured }) => (measured ? `${says} ${measured}` : []));
   }
 
-  const opened = answerOf(await inquire(sources.core, { ask: 'open', exercise: text ?? id, key, tag }));
+  const opened = answerOf(
+    await inquire(sources.core, { ask: 'open', exercise: text ?? id, key, studentName }),
+  );
   const { rules_off = [] } = JSON.parse(opened.scenario) as { rules_off?: string[] };
   return rules_off.map((rule) => `Your Raft lacked this rule: ${ruleSentence({ rule })}.`);
 }

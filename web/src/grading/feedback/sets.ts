@@ -26,8 +26,8 @@ async function countedParts<Part>(
 ): Promise<Part[]> {
   const byFile = new Map<Row, Part[]>();
   for (const row of new Set(cell.sources)) {
-    const { exercise: id, tag, file } = row;
-    const whom = { exercise: sources.textOfTask(id) ?? id, key: sources.keyFor(id), tag };
+    const { exercise: id, studentName, file } = row;
+    const whom = { exercise: sources.textOfTask(id) ?? id, key: sources.keyFor(id), studentName };
     const { answers } = JSON.parse(await sources.textOfFile(file)) as { answers?: unknown[] };
     byFile.set(row, await partsOf(whom, answers ?? []));
   }

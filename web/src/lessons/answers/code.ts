@@ -35,7 +35,7 @@ const passedKey = ({ id }: CodeTask): string => `raft-playground.step-passed ${i
 export const digestOfCode = ({ files }: Program): string => digest(JSON.stringify(files));
 
 export function codeAnswer({ id, version }: CodeTask, { main, files }: Program, hasPassed: boolean): Answer {
-  const text = codeSubmissionFile({ step: id, ...(version && { version }), tag: '', main, files });
+  const text = codeSubmissionFile({ step: id, ...(version && { version }), studentName: '', main, files });
   return { text, score: hasPassed ? 1 : 0, at: Date.now() };
 }
 

@@ -1,7 +1,7 @@
 /** The other names under which a student has given answers. Those answers stay hers. */
 import { readWork, writeWork } from '../../state/browser/saved-work';
 import { learnerKey } from '../../state/learner/student';
-import { normalizeTag } from './task';
+import { normalizeName } from './task';
 
 /** She has corrected the name, or has it in another browser. */
 type Kind = 'corrected' | 'elsewhere';
@@ -12,16 +12,16 @@ const listIn = (words = ''): URLSearchParams => new URLSearchParams(words.replac
 export const storedNamesOf = (id: string): string => readWork(learnerKey('earlier-names', id)) ?? '';
 
 export const isCorrectedIn = (words: string | undefined, name: string): boolean =>
-  listIn(words).getAll('corrected').includes(normalizeTag(name));
+  listIn(words).getAll('corrected').includes(normalizeName(name));
 
 export const isEarlierName = (name: string, id: string): boolean =>
-  [...listIn(storedNamesOf(id)).values()].includes(normalizeTag(name));
+  [...listIn(storedNamesOf(id)).values()].includes(normalizeName(name));
 
 export function addEarlierName(kind: Kind, name: string, id: string): void {
   const list = listIn(storedNamesOf(id));
-  if (list.getAll(kind).includes(normalizeTag(name))) return;
+  if (list.getAll(kind).includes(normalizeName(name))) return;
 
-  list.append(kind, normalizeTag(name));
+  list.append(kind, normalizeName(name));
   writeWork(learnerKey('earlier-names', id), list.toString().replaceAll('&', ' '), {
     asksBeforeClosing: false,
   });

@@ -12,7 +12,7 @@ import { assignmentOf } from './owner';
 import { judgeAnswer, scored } from './score';
 import { questionIdsOf, withLatestGiven } from './questions';
 import { answerIn, answerOf, nameIn, recordOf, replaceAnswer, updateRecord, type Answer } from './store';
-import { answerKey, answerPrefix, hidesRule, isSameTag, needsName, type Answerable } from './task';
+import { answerKey, answerPrefix, hidesRule, isSameTypedName, needsName, type Answerable } from './task';
 
 const idOf = ({ exercise }: Answerable): string | undefined =>
   exercise.startsWith('{') ? nameOf(exercise)?.id : exercise;
@@ -51,7 +51,7 @@ function* earlierRecords(task: Answerable): Generator<{ earlier: Answer; key: st
     const record = objectIn(readWork(key));
     for (const earlier of [answerIn(record['answer']), answerIn(record['outdated'])]) {
       if (earlier === null || !isAnswerTo(task, earlier.text)) continue;
-      if (needsName(task) && !isSameTag(nameIn(earlier), task.tag ?? '')) continue;
+      if (needsName(task) && !isSameTypedName(nameIn(earlier), task.studentName ?? '')) continue;
       yield { earlier, key };
     }
   }

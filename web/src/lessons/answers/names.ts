@@ -3,13 +3,13 @@ import { readWork, writeWork } from '../../state/browser/saved-work';
 import { learnerKey, nameOfStudent, renameStudent } from '../../state/learner/student';
 import { addEarlierName } from './earlier-names';
 import { allStudents } from './stored-work';
-import { isSameTag, normalizeTag } from './task';
+import { isSameTypedName, normalizeName } from './task';
 
 /** It is stored once a name is shared, so that it stays when a namesake leaves. */
 const storedNumberOf = (id: string): number => Number(readWork(learnerKey('namesake-number', id))) || 1;
 
 /** The page shows several spaces as one. */
-const asSeen = (name: string): string => normalizeTag(name).replace(/\s+/g, ' ');
+const asSeen = (name: string): string => normalizeName(name).replace(/\s+/g, ' ');
 
 /** Everyone whose name looks like this one, with their numbers, in that order. */
 function numbered(name: string): Map<string, number> {
@@ -42,7 +42,7 @@ export function shownNameOf(id: string): string {
 
 export function giveName(name: string, id: string): void {
   const before = nameOfStudent(id);
-  if (before !== '' && !isSameTag(before, name)) addEarlierName('corrected', before, id);
+  if (before !== '' && !isSameTypedName(before, name)) addEarlierName('corrected', before, id);
 
   if (asSeen(before) !== asSeen(name)) {
     const last = Math.max(0, ...numbered(name).values());

@@ -1,11 +1,12 @@
 /** Finds the answers that a student gave before correcting their name, to tasks that depend on it. */
 import type { Assignment } from '../../share/assignment';
-import { objectIn, workKeys } from '../../state/browser/saved-work';
+import { workKeys } from '../../state/browser/saved-work';
 import { answerOf } from './store';
-import { answerKey, isSameTag, legacyKey, PERSONAL_KINDS, type Answerable } from './task';
+import { answerKey, isSameTypedName, legacyKey, PERSONAL_KINDS, type Answerable } from './task';
 import { isHeir, ORIGINAL_OWNER, ownerIn } from './owner';
+import { studentNameIn } from './student-name';
 
-export function otherNamesIn(assignment: Assignment, tag: string): string[] {
+export function otherNamesIn(assignment: Assignment, studentName: string): string[] {
   const { exercises, key = '' } = assignment;
   const owner = ownerIn(assignment);
   const tasks = exercises.flatMap((one) => {
@@ -17,13 +18,12 @@ export function otherNamesIn(assignment: Assignment, tag: string): string[] {
   const names = new Map<string, string>();
   for (const task of tasks) {
     for (const student of studentsOf(task, keys)) {
-      if (student === '' || isSameTag(student, tag)) continue;
-      const answer = answerOf({ ...task, tag: student });
+      if (student === '' || isSameTypedName(student, studentName)) continue;
+      const answer = answerOf({ ...task, studentName: student });
       if (answer === null) continue;
 
       // The key has the name in lower case, and the file has it as typed.
-      const typed = objectIn(answer.text)['tag'];
-      names.set(student, typeof typed === 'string' ? typed : student);
+      names.set(student, studentNameIn(answer.text) ?? student);
     }
   }
   return [...names.values()];

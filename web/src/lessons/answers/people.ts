@@ -19,7 +19,7 @@ import { isEarlierName } from './earlier-names';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
 import { allLearnerKeys, storedKeysOf } from './stored-work';
-import { isSameTag } from './task';
+import { isSameTypedName } from './task';
 
 /** A new name that waits for the student to say what it means. */
 export const pendingName = signal<string | null>(null);
@@ -73,7 +73,7 @@ student.subscribe(() => {
 export function studentsNamed(name: string): string[] {
   if (name === '') return [];
   return [...new Set([student.peek(), ...lookAlikesOf(name)])].filter((id) =>
-    isSameTag(nameOfStudent(id), name),
+    isSameTypedName(nameOfStudent(id), name),
   );
 }
 

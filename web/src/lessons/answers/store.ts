@@ -2,9 +2,10 @@
 import { askForPersistence } from '../../state/browser/persistence';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { isSameJson } from './same-json';
-import { answerKey, draftKey, isSameTag, legacyKey, needsName, type Task } from './task';
+import { answerKey, draftKey, isSameTypedName, legacyKey, needsName, type Task } from './task';
 import { isDerived } from '../../share/assignment-id';
 import { assignmentOf, isHeir, ORIGINAL_OWNER } from './owner';
+import { studentNameIn } from './student-name';
 
 export interface Answer {
   /** The text of the answer's file. */
@@ -56,19 +57,16 @@ export function answerIn(stored: unknown): Answer | null {
 }
 
 /** The name under which an answer was given. */
-export function nameIn(answer: Answer | null): string {
-  const { tag } = objectIn(answer?.text);
-  return typeof tag === 'string' ? tag.trim() : '';
-}
+export const nameIn = (answer: Answer | null): string => studentNameIn(answer?.text)?.trim() ?? '';
 
 /** The same task where earlier releases stored it, if that work may be this owner's. */
 export function originalOf<Kind extends Task>(task: Kind): Kind | null {
   const original = { ...task, owner: ORIGINAL_OWNER };
   if (isHeir(task.owner)) return original;
-  if (task.kind === 'code' || !task.tag || !isDerived(assignmentOf(task.owner))) return null;
+  if (task.kind === 'code' || !task.studentName || !isDerived(assignmentOf(task.owner))) return null;
 
   // Several people may have used that release here.
-  return needsName(task) || isSameTag(nameIn(answerOf(original)), task.tag) ? original : null;
+  return needsName(task) || isSameTypedName(nameIn(answerOf(original)), task.studentName) ? original : null;
 }
 
 /** A record starts as a copy of the original one, and is stored with its first change. */

@@ -3,7 +3,7 @@ import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { FIRST_STUDENT, nameOfStudent, readLearnerKey, student } from '../../state/learner/student';
 import { isEarlierName } from './earlier-names';
 import { answerIn, nameIn } from './store';
-import { isSameTag } from './task';
+import { isSameTypedName } from './task';
 
 type Stored = NonNullable<ReturnType<typeof readLearnerKey>>;
 
@@ -21,7 +21,7 @@ export function allStudents(): string[] {
 }
 
 const isFirstStudents = (name: string): boolean =>
-  isSameTag(name, nameOfStudent(FIRST_STUDENT)) || isEarlierName(name, FIRST_STUDENT);
+  isSameTypedName(name, nameOfStudent(FIRST_STUDENT)) || isEarlierName(name, FIRST_STUDENT);
 
 /** A task's key ends with a name, if the task depends on one. A coding step's ends with its title instead. */
 const TASK_KEY =
@@ -33,7 +33,7 @@ function belongsTo({ key, id: owner }: Stored, id: string): boolean {
   if (nameInKey === undefined) return owner === id;
 
   if (nameInKey !== '')
-    return isFirstStudents(nameInKey) ? id === FIRST_STUDENT : isSameTag(nameInKey, nameOfStudent(id));
+    return isFirstStudents(nameInKey) ? id === FIRST_STUDENT : isSameTypedName(nameInKey, nameOfStudent(id));
 
   // The first student's submissions contain this answer, whoever gave it.
   if (id !== FIRST_STUDENT) return false;

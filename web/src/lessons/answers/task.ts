@@ -38,12 +38,13 @@ export const needsName = (task: Answerable): boolean => variesByStudent(task.kin
 /** With a salt, only the teacher may judge which rule is missing, or students would try each one. */
 export const hidesRule = (task: Task): boolean => task.kind === 'bug' && task.key !== undefined;
 
-export const normalizeTag = (name = ''): string => name.trim().toLowerCase();
+export const normalizeName = (name = ''): string => name.trim().toLowerCase();
 
 /** Whether two names get the same tasks. */
-export const isSameTag = (one: string, other: string): boolean => normalizeTag(one) === normalizeTag(other);
+export const isSameTypedName = (one: string, other: string): boolean =>
+  normalizeName(one) === normalizeName(other);
 
-const studentOf = (task: Answerable): string => (needsName(task) ? normalizeTag(task.tag) : '');
+const studentOf = (task: Answerable): string => (needsName(task) ? normalizeName(task.studentName) : '');
 
 const puzzlesKey = ({ key = '', exercise }: Answerable): string => `${key} ${exercise}`;
 

@@ -17,7 +17,7 @@ import { readCodeSubmission } from '../../share/shared-program';
 import { storedAssignments } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
-import { objectIn, rereadWork } from '../../state/browser/saved-work';
+import { rereadWork } from '../../state/browser/saved-work';
 import { student, studentName } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
 import { plural } from '../../ui/format';
@@ -38,10 +38,11 @@ import { extrasIn, type TaskExtras } from '../answers/record-file';
 import { judgeAnswer, scored } from '../answers/score';
 import { statusOf } from '../answers/status';
 import { hasStoredWork } from '../answers/stored-work';
-import { isSameTag } from '../answers/task';
+import { isSameTypedName } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
 import { exercisesOf, type AssignmentTask } from './tasks';
-import { MAX_TAG_LENGTH } from '../state/current';
+import { MAX_NAME_LENGTH } from '../state/current';
+import { studentNameIn } from '../answers/student-name';
 
 interface Submission {
   files: readonly SubmittedFile[];
@@ -51,14 +52,19 @@ interface Submission {
 }
 
 function nameIn({ text }: SubmittedFile): string {
-  const { tag: name } = (isCode(text) ? readCodeSubmission(text) : objectIn(text)) as { tag?: unknown };
-  return typeof name === 'string' ? name.trim().slice(0, MAX_TAG_LENGTH) : '';
+  const name = isCode(text) ? nameInCode(text) : studentNameIn(text);
+  return name?.trim().slice(0, MAX_NAME_LENGTH) ?? '';
+}
+
+function nameInCode(text: string): string | undefined {
+  const submission = readCodeSubmission(text);
+  return 'place' in submission ? undefined : submission.studentName;
 }
 
 /** Returns false if there is no assignment for the files, or if they are from several students. */
 export async function continueFrom(files: readonly SubmittedFile[]): Promise<boolean> {
   const [name, ...others] = files.map(nameIn).filter((one) => one !== '');
-  if (name === undefined || others.some((other) => !isSameTag(other, name))) return false;
+  if (name === undefined || others.some((other) => !isSameTypedName(other, name))) return false;
 
   const [named] = files.flatMap(({ text }) => assignmentNamedIn(text) ?? []);
   const assignment = named ? assignmentWith(named) : currentAssignment.peek();

@@ -181,7 +181,7 @@ const SET_CARDS = { puzzle: Puzzles, replica: Cases };
 
 function PuzzleSetRow(props: AssignmentTaskProps) {
   const { task } = props;
-  const awaitsName = needsName(task) && task.tag === '';
+  const awaitsName = needsName(task) && task.studentName === '';
   const { name, noun, about } = kindOfSet(task.exercise);
   const Work = SET_CARDS[name];
 

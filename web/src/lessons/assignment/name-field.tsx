@@ -15,8 +15,8 @@ import {
   pendingName,
   studentsNamed,
 } from '../answers/people';
-import { isSameTag } from '../answers/task';
-import { MAX_TAG_LENGTH } from '../state/current';
+import { isSameTypedName } from '../answers/task';
+import { MAX_NAME_LENGTH } from '../state/current';
 import css from './name-field.css?inline';
 
 addStyles(css);
@@ -84,7 +84,7 @@ export function NameField(props: FieldProps) {
       id={id}
       type="text"
       autoComplete="name"
-      maxLength={MAX_TAG_LENGTH}
+      maxLength={MAX_NAME_LENGTH}
       aria-label={isCompact ? label : undefined}
       placeholder={isCompact ? label : isForNewPerson ? 'Name or ID (optional)' : undefined}
       aria-describedby={explained ? `${id}-about` : undefined}
@@ -189,7 +189,7 @@ function NameQuestion({ field, correct }: QuestionProps) {
     );
   }
 
-  const changesQuestions = namesBeside(name).some((other) => isSameTag(other, current));
+  const changesQuestions = namesBeside(name).some((other) => isSameTypedName(other, current));
   return (
     <div key="person" ref={reveal} class="name-question" role="alert">
       <p>

@@ -30,6 +30,7 @@ import { profileIdOf } from '../answers/profile-id';
 import { recordFileOf, type TaskExtras } from '../answers/record-file';
 import { savedMessage } from '../answers/saved-files';
 import { noteSubmission, type UncheckedStep } from './watch-submission';
+import { withStudentName } from '../answers/student-name';
 
 interface Part {
   id: string;
@@ -150,24 +151,24 @@ function caveatsOf(parts: readonly Part[]): string[] {
 async function partsOf(
   assignment: Assignment,
   owner: Owner,
-  tag: string,
+  studentName: string,
   inEditor?: InEditor,
 ): Promise<Part[]> {
   // The editor may take seconds to load, and the student may change another answer meanwhile.
   const code: Part[] = [];
-  for (const step of assignment.steps ?? []) code.push(await codeFor(step, owner, tag, inEditor));
+  for (const step of assignment.steps ?? []) code.push(await codeFor(step, owner, studentName, inEditor));
 
   const bundled = await bundledExercises();
   await Promise.all(pendingResponses.peek());
   await attemptsJudged();
 
   const parts: Part[] = [];
-  for (const { id, known } of exercisesOf(assignment, bundled, tag, owner)) {
+  for (const { id, known } of exercisesOf(assignment, bundled, studentName, owner)) {
     if (known)
       parts.push({
         id,
         title: known.title,
-        ...(await answerTo(known.task, tag)),
+        ...(await answerTo(known.task, studentName)),
         extras: extrasOf(known.task),
       });
     else parts.push({ id, title: id, file: null, state: 'missing' });
@@ -175,12 +176,15 @@ async function partsOf(
   return [...parts, ...code];
 }
 
-async function answerTo(task: Answerable, tag: string): Promise<Pick<Part, 'file' | 'voided' | 'state'>> {
+async function answerTo(
+  task: Answerable,
+  studentName: string,
+): Promise<Pick<Part, 'file' | 'voided' | 'state'>> {
   await migrate(task);
 
   // The student may have solved it before typing a name.
   const textOf = ({ text }: Answer): string =>
-    needsName(task) ? text : `${JSON.stringify({ ...objectIn(text), tag })}\n`;
+    needsName(task) ? text : `${withStudentName(text, studentName)}\n`;
   const answer = answerOf(task);
   const file = answer && { task, text: textOf(answer) };
 
@@ -198,7 +202,12 @@ function extrasOf(task: Answerable): TaskExtras {
   return { at, outdatedScore, draft: readDraft(task) ?? undefined, draftAt: dateOfDraft(task) };
 }
 
-async function codeFor(step: AssignmentStep, owner: Owner, tag: string, inEditor?: InEditor): Promise<Part> {
+async function codeFor(
+  step: AssignmentStep,
+  owner: Owner,
+  studentName: string,
+  inEditor?: InEditor,
+): Promise<Part> {
   const task = codeTaskOf(step, owner);
   const { id } = task;
   const title = titleOfStep(task);
@@ -217,7 +226,7 @@ async function codeFor(step: AssignmentStep, owner: Owner, tag: string, inEditor
   const text = codeSubmissionFile({
     step: id,
     ...(version && { version }),
-    tag,
+    studentName,
     main: code.main,
     files: code.files,
     ofFile,
@@ -226,7 +235,7 @@ async function codeFor(step: AssignmentStep, owner: Owner, tag: string, inEditor
 
   const extras: TaskExtras = { at: passed ? answerOf(task)?.at : draftAt, draftAt };
   if (draft && isEdited)
-    extras.draft = codeSubmissionFile({ step: id, tag, main: draft.main, files: draft.files });
+    extras.draft = codeSubmissionFile({ step: id, studentName, main: draft.main, files: draft.files });
 
   if (isOutdated) return { id, title, file, extras, state: 'outdated' };
   if (passed === null) return { id, title, file, extras, unchecked, state: 'unchecked' };

@@ -15,14 +15,14 @@ export interface AssignmentTask {
 export function exercisesOf(
   assignment: Assignment,
   bundled: readonly BundledExercise[],
-  tag: string,
+  studentName: string,
   owner = ownerIn(assignment),
 ): AssignmentTask[] {
   return assignment.exercises.map((exercise) => {
     const summary = summaryOf(exercise, bundled);
     const known = summary && {
       title: summary.title,
-      task: { ...forWhom(exercise, assignment), tag, owner, kind: summary.kind },
+      task: { ...forWhom(exercise, assignment), studentName, owner, kind: summary.kind },
     };
     return { id: idOfExercise(exercise), known };
   });

@@ -89,7 +89,7 @@ export async function submissionOf(at: CurrentExercise): Promise<string | null> 
     return null;
   }
 
-  const named = isPersonal(at) ? {} : { tag: studentName.peek() };
+  const named = isPersonal(at) ? {} : { studentName: studentName.peek() };
   const solvedAt = solvedMoment(at);
   const work = { ...kindOf(at).workOf(at), ...(solvedAt !== undefined && { until_ms: solvedAt }) };
   return examine({ ask: 'submission', ...at.of, ...named, ...work });

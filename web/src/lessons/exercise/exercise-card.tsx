@@ -53,7 +53,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
   const wantsFile = useSignal(false);
   const offerFile = (): void => {
     wantsFile.value = true;
-    requestAnimationFrame(() => document.getElementById('tag')?.focus());
+    requestAnimationFrame(() => document.getElementById('student-name')?.focus());
   };
 
   const tools = (

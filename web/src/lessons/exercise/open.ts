@@ -7,7 +7,7 @@ import { openDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';
 import { acceptName, mayBeAnotherPerson, pendingName, studentNamed } from '../answers/people';
-import { normalizeTag, type Answerable } from '../answers/task';
+import { normalizeName, type Answerable } from '../answers/task';
 import { resolveExercise } from '../assignment/exercise';
 import {
   exercise,
@@ -58,7 +58,7 @@ async function openExercise(
   of: CurrentExercise['of'],
   { draftOf, back, said, replaces }: Opening,
 ): Promise<void> {
-  const asked = { ...of, tag: studentName.peek(), draw: randomDraw() };
+  const asked = { ...of, studentName: studentName.peek(), draw: randomDraw() };
   let opened = await examine({ ask: 'open', ...asked });
   if (!opened) return;
 
@@ -100,7 +100,7 @@ const randomDraw = (): string =>
 /** Sets the name, and opens that name's run if the run depends on it. Asks what it means, unless `sure`. */
 export async function setName(name: string, sure = false, id?: string): Promise<void> {
   const at = exercise.peek();
-  const begins = at !== null && isPersonal(at) && normalizeTag(at.of.tag) !== normalizeTag(name);
+  const begins = at !== null && isPersonal(at) && normalizeName(at.of.studentName) !== normalizeName(name);
   const leavesWork = begins && hasBegun(at) && studentNamed(name) === undefined;
   pendingName.value = !sure && (leavesWork || mayBeAnotherPerson(name)) ? name : null;
   if (pendingName.peek() !== null) return;

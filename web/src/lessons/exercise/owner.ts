@@ -1,7 +1,7 @@
 /** Whose work the current exercise is, and what its assignment changes about it. */
 import { student } from '../../state/learner/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
-import { hidesRule, normalizeTag, type Answerable } from '../answers/task';
+import { hidesRule, normalizeName, type Answerable } from '../answers/task';
 import { isAssigned } from '../assignment/exercise';
 import { studentName, type CurrentExercise } from '../state/current';
 import { actsOnRun, isPersonal } from './kinds/all';
@@ -29,18 +29,18 @@ export const allowsPractice = (at: CurrentExercise): boolean =>
 
 /** Whether the run depends on a name that is still missing. Only a task from an assignment needs one. */
 export const awaitsName = (at: CurrentExercise): boolean =>
-  isPersonal(at) && isFromTeacher(at) && normalizeTag(at.of.tag) === '';
+  isPersonal(at) && isFromTeacher(at) && normalizeName(at.of.studentName) === '';
 
 export const nameFirst = ({ title }: CurrentExercise): string =>
   `Type your name or ID first: your run for "${title}" depends on it.`;
 
-/** The tag that the run depends on. Empty if all students get the same run. */
-const tagOf = (at: CurrentExercise): string => (isPersonal(at) ? normalizeTag(at.of.tag) : '');
+/** The name that the run depends on. Empty if all students get the same run. */
+const nameOfRun = (at: CurrentExercise): string => (isPersonal(at) ? normalizeName(at.of.studentName) : '');
 
 /** Whether the exercise belongs to the open record, and its run to the name now in the field. */
 export function isForCurrentStudent(at: CurrentExercise): boolean {
   if (taskOf(at).owner !== ownerFor(at)) return false;
-  return !isPersonal(at) || tagOf(at) === normalizeTag(studentName.peek());
+  return !isPersonal(at) || nameOfRun(at) === normalizeName(studentName.peek());
 }
 
 export const canJudgeLocally = (at: CurrentExercise): boolean => !hidesRule(taskOf(at));

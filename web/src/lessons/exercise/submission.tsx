@@ -111,7 +111,7 @@ function ifValid(then: () => Promise<void>): void {
 export function ExerciseName({ explained }: { explained?: string }) {
   return (
     <NameField
-      id="tag"
+      id="student-name"
       explained={explained}
       take={setName}
       correct={(name, id) => setName(name, true, id)}

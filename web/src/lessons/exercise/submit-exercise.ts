@@ -31,6 +31,7 @@ import { isOnStage } from './stage';
 import { isMet } from './verdict';
 import { pendingName } from '../answers/people';
 import '../assignment/watch-submission';
+import { withStudentName } from '../answers/student-name';
 
 /** Predictions can change until the run has continued, so they must not be judged before. */
 export const isUnlocked = (at: CurrentExercise): boolean =>
@@ -51,7 +52,7 @@ async function judgeAttempt(exercise: CurrentExercise): Promise<Answer | null> {
 
 export async function addToSubmission(exercise: CurrentExercise): Promise<void> {
   if (pendingName.peek() !== null) {
-    document.getElementById('tag')?.focus();
+    document.getElementById('student-name')?.focus();
     return;
   }
 
@@ -95,12 +96,12 @@ async function saveAssignment(exercise: CurrentExercise): Promise<void> {
 export async function submission(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
   // The change of name beside the field must be confirmed first.
   if (pendingName.peek() !== null) {
-    document.getElementById('tag')?.focus();
+    document.getElementById('student-name')?.focus();
     return;
   }
   if (studentName.peek() === '') {
     notifyAboutExercise('Enter your name or ID to save a submission.', 'bad');
-    document.getElementById('tag')?.focus();
+    document.getElementById('student-name')?.focus();
     return;
   }
   if (isAssigned) return saveAssignment(exercise);
@@ -110,9 +111,7 @@ export async function submission(exercise: CurrentExercise, isAssigned: boolean)
   }
 
   const stored = hasQuestions(exercise) ? answerOf(taskOf(exercise)) : null;
-  const text = stored
-    ? JSON.stringify({ ...objectIn(stored.text), tag: studentName.peek() })
-    : await submissionOf(exercise);
+  const text = stored ? withStudentName(stored.text, studentName.peek()) : await submissionOf(exercise);
   if (text === null) return;
   const name = `${exercise.id}-${fileName(studentName.peek(), 'submission')}.json`;
   const file = { ...objectIn(text), profile: profileIdOf() };

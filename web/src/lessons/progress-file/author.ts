@@ -5,7 +5,7 @@ import { studentsNamed, type Author } from '../answers/people';
 import { profileIdsOf } from '../answers/profile-id';
 import { canonicalJson } from '../answers/same-json';
 import { allLearnerKeys, storedKeysOf } from '../answers/stored-work';
-import { normalizeTag } from '../answers/task';
+import { normalizeName } from '../answers/task';
 import type { SavedProgress } from './format';
 
 /** A file of release 2.0 has no profile's ID. Its content stands in, so that the same file is asked about only once. */
@@ -36,7 +36,7 @@ export function authorOf(saved: SavedProgress, hasWork: (id: string) => boolean)
 
 /** Not random, so that two tabs that open one person's files at the same moment add the same student. */
 export function newAuthorOf(saved: SavedProgress): string {
-  let id = digest(normalizeTag(saved.name) || idOfFile(saved));
+  let id = digest(normalizeName(saved.name) || idOfFile(saved));
   while (storedKeysOf(id).length > 0) id = digest(id);
   return id;
 }

@@ -33,7 +33,7 @@ import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-i
 import { questionIdsOf } from '../answers/questions';
 import { answerIn, answerOf, dateIn } from '../answers/store';
 import { hasStoredWork } from '../answers/stored-work';
-import { isSameTag } from '../answers/task';
+import { isSameTypedName } from '../answers/task';
 import { answerKey, draftKey, type Answerable } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
 import { authorOf, idOfFile, newAuthorOf } from './author';
@@ -101,7 +101,8 @@ function claim(saved: SavedProgress, author: string): void {
     isCorrectedIn(saved.work['earlier-names'], here) && !isCorrectedIn(storedNamesOf(author), saved.name);
 
   if (here === '' || (isCorrected && saved.name !== '')) giveName(saved.name, author);
-  else if (saved.name !== '' && !isSameTag(saved.name, here)) addEarlierName('elsewhere', saved.name, author);
+  else if (saved.name !== '' && !isSameTypedName(saved.name, here))
+    addEarlierName('elsewhere', saved.name, author);
 
   if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);

@@ -59,7 +59,7 @@ export function leaveLesson(): void {
 }
 
 /** The limit of the submission format. */
-export const MAX_TAG_LENGTH = 100;
+export const MAX_NAME_LENGTH = 100;
 
 export { studentName } from '../../state/learner/student';
 

@@ -88,7 +88,9 @@ function Alike({ to }: { to: Row }) {
   const others = rows.value.filter(({ group, file }) => group === to.group && file !== to.file);
   const names = others
     .slice(0, MAX_NAMED)
-    .map(({ tag, file }) => (tag === '' || tag === to.tag ? file : tag));
+    .map(({ studentName, file }) =>
+      studentName === '' || studentName === to.studentName ? file : studentName,
+    );
   const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
   return (
     <p>

@@ -10,7 +10,7 @@ import { percent, type Row } from '../../grading/class/class-table/class-table';
 export const PAGE_SIZE = 200;
 
 const COLUMNS = {
-  who: { title: 'Student', of: ({ tag, file }: Row) => tag || file },
+  who: { title: 'Student', of: ({ studentName, file }: Row) => studentName || file },
   exercise: { title: 'Exercise', of: ({ exercise }: Row) => exercise },
   verdict: { title: 'Verdict', of: ({ verdict }: Row) => verdict },
   score: { title: 'Score', of: ({ score }: Row) => score },
@@ -83,14 +83,14 @@ function Head({ by }: { by: Column }) {
 }
 
 function RowOf({ row }: { row: Row }) {
-  const { file, tag, exercise, score, actions, group } = row;
+  const { file, studentName, exercise, score, actions, group } = row;
   const judged = exercise !== '';
   const open = opened.value === file;
   return (
     <>
       <tr>
         <th scope="row" class="of-who" title={file}>
-          {tag || <span class="quiet-text">{file}</span>}
+          {studentName || <span class="quiet-text">{file}</span>}
           <small>{exercise}</small>
         </th>
         <td class="of-exercise">{exercise}</td>

@@ -7,6 +7,7 @@ import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
 import { textOfSubmission } from '../submissions/submissions';
+import { studentNameIn } from '../../lessons/answers/student-name';
 
 const micros = (ms: number): number => Math.round(ms * 1000);
 
@@ -23,14 +24,14 @@ export async function watchRun(file: string, exercise: string): Promise<void> {
   if (text === null) notify(`${file} can no longer be read. Drop it again.`, 'bad');
   if (text === null || opened === null) return;
 
-  const submitted = JSON.parse(text) as { tag: string; actions: TimedAction[] };
+  const submitted = JSON.parse(text) as { actions: TimedAction[] };
   const actions = submitted.actions.map(({ at_ms, ...action }) => ({ at: micros(at_ms), action }) as Stamped);
   const refusal = await openText(opened.scenario, null, { actions, to: micros(opened.startMs ?? 0) });
   if (refusal !== null) return;
 
   openDialog.value = null;
   play();
-  aboutRun.notify(`This is the run that ${submitted.tag} submitted.`, 'info', {
+  aboutRun.notify(`This is the run that ${studentNameIn(text)} submitted.`, 'info', {
     text: 'Back to grades',
     press: () => (openDialog.value = 'teach'),
   });

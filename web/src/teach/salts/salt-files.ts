@@ -27,7 +27,7 @@ const nameFor = (title: string): string => `${fileName(title, 'assignment')}.sal
 
 /** A file with an uploader in its name is a student's. */
 export function isSaltFile({ name }: Dropped): boolean {
-  return isSaltName(name) && uploadersOf([{ file: name, tag: '' }]).flat().length === 0;
+  return isSaltName(name) && uploadersOf([{ file: name, studentName: '' }]).flat().length === 0;
 }
 
 /** Returns the file's name. */

@@ -132,7 +132,7 @@ export function classListsAmong(files: readonly Dropped[]): Dropped[] {
   return files.filter(({ name }) => {
     if (name.includes('/') || /(salt|\.json)\.txt$/i.test(name)) return false;
     if (!/\.(csv|tsv|xlsx?|ods)$/i.test(name)) return isAlone && /\.txt$/i.test(name);
-    return isAlone || uploadersOf([{ file: name, tag: '' }]).flat().length === 0;
+    return isAlone || uploadersOf([{ file: name, studentName: '' }]).flat().length === 0;
   });
 }
 

@@ -28,13 +28,13 @@ export async function keyOfAssignment(): Promise<string | null> {
 }
 
 /** Whose puzzles or cases a file answers, and its answers. Null if the file is gone. */
-async function answeredIn({ file, exercise, tag }: Row) {
+async function answeredIn({ file, exercise, studentName }: Row) {
   const key = await keyOfAssignment();
   const text = await textOfSubmission(file);
   if (key === null || text === null) return null;
 
   const answers: unknown[] = puzzleAnswersIn(text);
-  return { whom: { exercise: textOfExercise(exercise) ?? exercise, key, tag }, answers };
+  return { whom: { exercise: textOfExercise(exercise) ?? exercise, key, studentName }, answers };
 }
 
 /** Only for a file that was graded, so that its answers are known to be valid. Null if it is gone. */

@@ -73,7 +73,8 @@ export async function withZipsApart(
 
   const byZip = indexBy(files, ({ name }) => [zipOf(name)]);
   for (const [zip, own] of byZip) {
-    if (!knownZips.has(zip) || uploadersOf([{ file: own[0]!.name, tag: '' }]).flat().length > 0) continue;
+    if (!knownZips.has(zip) || uploadersOf([{ file: own[0]!.name, studentName: '' }]).flat().length > 0)
+      continue;
 
     const nameIn = (other: string, { name }: DatedFile): string => other + name.slice(zip.length);
     async function isKnownAs(other: string): Promise<boolean> {

@@ -22,7 +22,7 @@ const result = (file: string, more: Partial<Result> = {}): Result => ({
   verdict: 'solved',
   exercise: 'find-the-bug',
   kind: 'bug',
-  tag: 'ada',
+  studentName: 'ada',
   score: 1,
   ...more,
 });
@@ -61,7 +61,7 @@ describe('in a folder', () => {
     const why = await textOf(file);
     expect(why).toBeInstanceOf(NoText);
     const read = unread(file, why as NoText);
-    expect([read.verdict, read.tag]).toEqual(['unreadable', '']);
+    expect([read.verdict, read.studentName]).toEqual(['unreadable', '']);
     expect(read.reason).toBe('this is not in UTF-8. Save it again as UTF-8');
   });
 
@@ -128,7 +128,7 @@ describe('a task with a random ID', () => {
 });
 
 describe('results', () => {
-  const results = [result('a.json', { tag: 'José' })];
+  const results = [result('a.json', { studentName: 'José' })];
 
   test('are printed as a table for "-", with nothing else', async () => {
     await outputResults(results, { csv: '-' });

@@ -10,9 +10,9 @@ import { realCore } from '../real-core';
 
 await realCore();
 
-const submission = (file: string, tag: string, points: number): Result => ({
+const submission = (file: string, studentName: string, points: number): Result => ({
   ...unjudged(file, ''),
-  tag,
+  studentName,
   exercise: 'task',
   verdict: 'unsolved',
   score: points / 10,

@@ -14,11 +14,16 @@ import { realCore } from '../real-core';
 
 await realCore();
 
-const result = (tag: string, exercise: string, score: number, more: Partial<Result> = {}): Result => ({
-  ...unjudged(`${exercise}-${tag}.json`, ''),
+const result = (
+  studentName: string,
+  exercise: string,
+  score: number,
+  more: Partial<Result> = {},
+): Result => ({
+  ...unjudged(`${exercise}-${studentName}.json`, ''),
   verdict: score === 1 ? 'solved' : 'unsolved',
-  tag,
-  profile: tag.normalize().toLowerCase().replaceAll(' ', ''),
+  studentName,
+  profile: studentName.normalize().toLowerCase().replaceAll(' ', ''),
   exercise,
   score,
   ...more,
@@ -142,7 +147,12 @@ describe('the answer in a submission', () => {
   });
 
   test('has the code of a step', () => {
-    const code = codeSubmissionFile({ step: 'vote', tag: 'ada', main: 'a.py', files: { 'a.py': 'pass' } });
+    const code = codeSubmissionFile({
+      step: 'vote',
+      studentName: 'ada',
+      main: 'a.py',
+      files: { 'a.py': 'pass' },
+    });
     expect(answerIn(code).program?.files).toEqual({ 'a.py': 'pass' });
   });
 

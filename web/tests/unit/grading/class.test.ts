@@ -27,9 +27,9 @@ import { realCore } from '../real-core';
 await realCore();
 
 /** Null is an unanswered puzzle. */
-const puzzles = (file: string, tag: string, ...scores: (number | null)[]): Result => ({
+const puzzles = (file: string, studentName: string, ...scores: (number | null)[]): Result => ({
   ...unjudged(file, ''),
-  tag,
+  studentName,
   exercise: 'set',
   kind: 'puzzles',
   verdict: scores.every((score) => score === 1) ? 'solved' : 'unsolved',
@@ -180,8 +180,8 @@ describe('students', () => {
   });
 
   test('who answered different puzzles under two names are flagged', () => {
-    const results = ['Ann', 'Ann Lee'].map((tag, nth) => ({
-      ...puzzles(`leeann_1_${nth}_a.json`, tag, nth),
+    const results = ['Ann', 'Ann Lee'].map((studentName, nth) => ({
+      ...puzzles(`leeann_1_${nth}_a.json`, studentName, nth),
       sequence: `puzzles ${nth}`,
     }));
     expect(summary(results)).toEqual(['Ann (leeann) | 0 | other name | conflict']);
@@ -422,7 +422,7 @@ test('a changed task leaves the total blank until the teacher accepts it, but an
   const set = ['set', 'other'];
   const withOther = (verdict: Result['verdict']): Result[] => [
     puzzles('a', 'Ann', 1),
-    { ...unjudged('b', 'why'), tag: 'Ann', exercise: 'other', verdict },
+    { ...unjudged('b', 'why'), studentName: 'Ann', exercise: 'other', verdict },
   ];
   const accepting = { set, acceptsOtherVersion: () => true };
 

@@ -23,7 +23,7 @@ await realCore();
 
 const resultOf = ({ path, typed, points }: Upload): Result => ({
   ...unjudged(path, ''),
-  tag: typed,
+  studentName: typed,
   exercise: 'task',
   verdict: 'unsolved',
   score: points / 100,

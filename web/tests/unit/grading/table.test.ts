@@ -6,7 +6,11 @@ import { realCore } from '../real-core';
 
 await realCore();
 
-const result = (more: Partial<Result>): Result => ({ ...unjudged('a.json', ''), tag: 'ada', ...more });
+const result = (more: Partial<Result>): Result => ({
+  ...unjudged('a.json', ''),
+  studentName: 'ada',
+  ...more,
+});
 
 /** Splits a table at commas, semicolons or tabs. Quotes count only at the start of a cell. */
 function cellsOf(table: string, separator: string): string[] {
@@ -46,9 +50,9 @@ describe('a student’s text never becomes a formula', () => {
     '\0=1',
     '＝1+1',
     '\t=1',
-  ])('%j', (tag) => {
-    expect(formulas(asCsv([result({ tag, reason: tag, file: tag })]))).toEqual([]);
-    expect(isFormula(tag) || formulas(tag).length > 0, 'it would be one').toBe(true);
+  ])('%j', (studentName) => {
+    expect(formulas(asCsv([result({ studentName, reason: studentName, file: studentName })]))).toEqual([]);
+    expect(isFormula(studentName) || formulas(studentName).length > 0, 'it would be one').toBe(true);
   });
 
   test.each(seeds(300))('for random text (seed %i)', (seed) => {
@@ -75,7 +79,7 @@ describe('a student’s text never becomes a formula', () => {
     const text = (): string =>
       Array.from({ length: below(9) }, () => letters[below(letters.length)]!).join('');
     const some = [text(), text(), text()];
-    const table = asCsv(some.map((tag) => result({ tag, reason: text(), file: text() })));
+    const table = asCsv(some.map((studentName) => result({ studentName, reason: text(), file: text() })));
     expect(formulas(table), JSON.stringify(table)).toEqual([]);
   });
 });
@@ -90,7 +94,7 @@ test('ordinary names and reasons stay unchanged', () => {
     'a@b.org',
   ];
   const reasons = ['not met: A.term < B.term; S1 leads - for long.', 'crash S1, time_out S3 (+2 ms)'];
-  const table = asCsv(names.map((tag, nth) => result({ tag, reason: reasons[nth % 2]! })));
+  const table = asCsv(names.map((studentName, nth) => result({ studentName, reason: reasons[nth % 2]! })));
   const cells = cellsOf(table, ',');
   for (const text of [...names, ...reasons]) expect(cells).toContain(text);
 });

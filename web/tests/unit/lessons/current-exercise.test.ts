@@ -73,7 +73,14 @@ async function begins(id: string, given: object): Promise<CurrentExercise> {
   const { stage } = await import('../exercise-modules');
   const { exercise } = await import('../../../src/lessons/state/current');
   const run = await import('../../../src/state/run/run');
-  const at = { id, title: id, kind: 'schedule', scenario: '{}', of: { exercise: id, tag: 'ada' }, ...given };
+  const at = {
+    id,
+    title: id,
+    kind: 'schedule',
+    scenario: '{}',
+    of: { exercise: id, studentName: 'ada' },
+    ...given,
+  };
   exercise.value = at as unknown as CurrentExercise;
   run.scenarioText.value = stage.value;
   run.settings.value = { seed: 1 } as Settings;

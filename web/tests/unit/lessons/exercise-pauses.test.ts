@@ -14,7 +14,7 @@ vi.mock('../../../src/lessons/exercise/examiner', () => ({
 interface Solution {
   actions: (Action & { at_ms: number })[];
   until_ms: number;
-  tag?: string;
+  studentName?: string;
   rule?: string;
 }
 
@@ -41,7 +41,7 @@ const BREAKS_EARLY = /figure-8|forgotten-vote/;
 
 /** Presses Check at the first violation, or at the end of a run without one. */
 async function checkAtPause(folder: string, solution: Solution) {
-  renameStudent(solution.tag ?? 'ada');
+  renameStudent(solution.studentName ?? 'ada');
   await work.beginExercise({ exercise: exerciseIn(folder).id });
   work.namedRule.value = solution.rule ?? '';
   const actions = solution.actions.map(({ at_ms, ...action }) => ({ at: Math.round(at_ms * 1000), action }));

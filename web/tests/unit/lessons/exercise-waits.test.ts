@@ -20,7 +20,7 @@ test('the run pauses at its start, or at the point of prediction, until it is pl
     ['who-wins', 300_000],
   ] as const) {
     run.play();
-    await beginExercise({ exercise, tag: 'ada' });
+    await beginExercise({ exercise, studentName: 'ada' });
     expect([run.playing.value, run.frame.value?.now], exercise).toEqual([false, at]);
   }
   await beginExercise({ exercise: 'split-vote' });

@@ -72,12 +72,18 @@ describe('a page', () => {
     const text = ask({
       ask: 'submission',
       exercise: 'two-leaders',
-      tag: 'ada',
+      studentName: 'ada',
       actions: solution,
       until_ms: 2500,
     });
     const judged = (hand_in: string) => ask({ ask: 'judge', hand_in });
-    expect(judged(text)).toMatchObject({ verdict: 'solved', reason: '', score: 1, tag: 'ada', actions: 4 });
+    expect(judged(text)).toMatchObject({
+      verdict: 'solved',
+      reason: '',
+      score: 1,
+      studentName: 'ada',
+      actions: 4,
+    });
     expect(judged(text.replace('"at_ms":320', '"at_ms":321')).verdict).toBe('tampered');
     expect(judged(text.slice(0, -9)).verdict).toBe('truncated');
   });
@@ -85,7 +91,7 @@ describe('a page', () => {
   test('gets an assignment’s key, which gives each student a different run', () => {
     const key = ask({ ask: 'key', salt: 'autumn' });
     expect(key).toMatch(/^[0-9a-f]{64}$/);
-    const seed = (tag: string) => ask({ ask: 'open', exercise: 'who-wins', key, tag }).seed;
+    const seed = (studentName: string) => ask({ ask: 'open', exercise: 'who-wins', key, studentName }).seed;
     expect(seed('ada')).not.toBe(seed('bob'));
     expect(seed('ada')).toBe(seed(' Ada'));
   });

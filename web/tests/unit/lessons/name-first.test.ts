@@ -20,7 +20,7 @@ test('the name is asked for first, and changing it after answering needs confirm
   await setName('ada');
   expect(awaitsName(at.value!)).toBe(false);
   await setName('bob');
-  expect([at.value!.of.tag, pendingName.value], 'this may be another person').toEqual(['ada', 'bob']);
+  expect([at.value!.of.studentName, pendingName.value], 'this may be another person').toEqual(['ada', 'bob']);
   await setName('bob', true);
 
   const hers = at.value;
@@ -30,5 +30,5 @@ test('the name is asked for first, and changing it after answering needs confirm
   await setName('bob');
   expect([at.value, answers.value, pendingName.value]).toEqual([hers, { term: '3' }, null]);
   await setName('ada', true);
-  expect([at.value!.of.tag, answers.value, pendingName.value]).toEqual(['ada', {}, null]);
+  expect([at.value!.of.studentName, answers.value, pendingName.value]).toEqual(['ada', {}, null]);
 });

@@ -42,7 +42,7 @@ describe('lesson progress', () => {
       const text = { id: 'own', title: 'Own', kind: 'schedule', budget: { actions: 5 }, ...part };
       return { exercise: JSON.stringify(text, null, 2), kind: 'schedule', key: 'a' };
     };
-    solve({ ...own({}), tag: 'ada' });
+    solve({ ...own({}), studentName: 'ada' });
     expect(isSolved(own({}))).toBe(true);
     for (const words of wordsOnly()) expect(isSolved(own({ [words]: 'Mended' })), words).toBe(true);
     expect(isSolved({ ...own({}), key: 'b' }), 'the assignment has another salt').toBe(true);

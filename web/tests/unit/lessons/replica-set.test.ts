@@ -13,7 +13,7 @@ beforeAll(async () => {
 
 type Pinned = [
   id: string,
-  tag: string,
+  studentName: string,
   core.ReplicaCase,
   raft: core.ReplicaAnswer,
   guess: core.ReplicaAnswer,
@@ -27,26 +27,29 @@ const PINNED = ['pinned.txt', 'pinned-v2.txt']
   .flatMap((text) => text.trim().split('\n'))
   .map((line) => JSON.parse(line) as Pinned);
 
-const nameOf = ([id, tag]: Pinned): string => `${id} of ${tag}`;
+const nameOf = ([id, studentName]: Pinned): string => `${id} of ${studentName}`;
 
-function graded(exercise: string, tag: string, answers: (core.ReplicaAnswer | null)[]) {
-  return askExercise({ ask: 'judge', hand_in: askExercise({ ask: 'submission', exercise, tag, answers }) });
+function graded(exercise: string, studentName: string, answers: (core.ReplicaAnswer | null)[]) {
+  return askExercise({
+    ask: 'judge',
+    hand_in: askExercise({ ask: 'submission', exercise, studentName, answers }),
+  });
 }
 
 test.for([...new Set(PINNED.map(nameOf))])('%s has the same cases and grades as in native code', (name) => {
   const lines = PINNED.filter((line) => nameOf(line) === name);
-  const [exercise, tag] = lines[0]!;
-  expect(askExercise({ ask: 'cases', exercise, tag })).toEqual(lines.map((line) => line[2]));
+  const [exercise, studentName] = lines[0]!;
+  expect(askExercise({ ask: 'cases', exercise, studentName })).toEqual(lines.map((line) => line[2]));
 
   const solutions = lines.map((line) => line[3]);
-  expect(graded(exercise, tag, solutions)).toMatchObject({ verdict: 'solved', score: 1 });
+  expect(graded(exercise, studentName, solutions)).toMatchObject({ verdict: 'solved', score: 1 });
 
   const guesses = lines.map((line) => line[4]);
-  expect(graded(exercise, tag, guesses).part_scores).toEqual(lines.map((line) => Number(line[5])));
+  expect(graded(exercise, studentName, guesses).part_scores).toEqual(lines.map((line) => Number(line[5])));
 });
 
 test('a student’s page gets only what the replica knows, and a verdict names no rule', () => {
-  const task = { exercise: 'replica-v1-all-24', tag: 'Ann' };
+  const task = { exercise: 'replica-v1-all-24', studentName: 'Ann' };
   const cases = askExercise({ ask: 'cases', ...task });
   const keys = new Set(cases.flatMap((one) => Object.keys(one)));
   expect([...keys].toSorted().join(' ')).toBe(
@@ -54,7 +57,7 @@ test('a student’s page gets only what the replica knows, and a verdict names n
   );
 
   const answers = cases.map(({ term, role }) => ({ term, role, reply: true }));
-  const { parts, reason } = graded(task.exercise, task.tag, answers);
+  const { parts, reason } = graded(task.exercise, task.studentName, answers);
   expect(reason).toMatch(/^fully correct answers: \d+ of 24$/);
   for (const { says, measured } of parts) {
     expect(`${says} ${measured}`).toMatch(/^Case \d+ is answered correctly\. (right|wrong)$/);

@@ -182,7 +182,7 @@ describe('a submission', () => {
     const { exercises } = good(readAssignmentFile(stored('week-5.course.json')));
     const own = exercises.flatMap((exercise) => ('text' in exercise ? [exercise.text] : []));
     const judged = judge(stored('two-leaders-of-assignment.json'), stored('week-5.salt.txt').trim(), own);
-    expect(judged).toMatchObject({ verdict: 'solved', tag: 'José Müller' });
+    expect(judged).toMatchObject({ verdict: 'solved', studentName: 'José Müller' });
   });
 
   test('for a question that was replaced is graded by the earlier key', () => {
@@ -253,7 +253,9 @@ describe('browser storage', () => {
     const withVersions = (file: string): unknown =>
       JSON.parse(file, (key, value: unknown) => {
         if (key !== 'text') return value;
-        const answer = JSON.stringify(askExercise({ ask: 'open', exercise: value as string, tag: 'Ada' }));
+        const answer = JSON.stringify(
+          askExercise({ ask: 'open', exercise: value as string, studentName: 'Ada' }),
+        );
         return /"version":"(\w{16})"/.exec(answer)![1];
       });
     expect(withVersions(assignmentFileOf((await setUp.assignmentFromForm())!))).toEqual(

@@ -91,7 +91,13 @@ test.each(seeds(2))('an answer is graded as the number that its field shows (see
 test('a prediction takes any spelling of its number', () => {
   const partFor = (answer: string) => {
     const answers = [{ question: 'term', answer }];
-    const hand_in = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const hand_in = askExercise({
+      ask: 'submission',
+      exercise: 'who-wins',
+      studentName: 'ada',
+      draw: '1',
+      answers,
+    });
     return askExercise({ ask: 'judge', hand_in, key: '' }).parts[1]!;
   };
   const term = Number(/\d+/.exec(partFor('').measured!)![0]);

@@ -268,17 +268,17 @@ function countsLatestOf(files: readonly Row[], { countsLatest, latestIn }: Gradi
 
 /** Stands for a task that a student has not answered, so that it can have an override. Null without any upload. */
 export function missingResult({ key, files }: Identified<Row>, exercise: string): Row | null {
-  const named = files.find(({ tag }) => tag !== '');
+  const named = files.find(({ studentName }) => studentName !== '');
   if (!named) return null;
 
-  const { tag, made_for, uploaders, upload, profile } = named;
+  const { studentName, made_for, uploaders, upload, profile } = named;
   return {
     ...unjudged(`missing ${exercise} of ${key}`, 'nothing was submitted'),
     ...(made_for && { made_for }),
     ...(profile && { profile }),
     verdict: 'unsolved',
     exercise,
-    tag,
+    studentName,
     digest: '',
     uploaders,
     upload,

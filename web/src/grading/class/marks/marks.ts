@@ -102,7 +102,7 @@ function ofStudent(result: Markable): OfStudent {
   const uploader = result.uploaders?.[0]?.key.slice(0, MAX_ID_LENGTH) ?? result.uploader;
   const upload = result.upload?.slice(0, MAX_ID_LENGTH);
   const profile = profileOf({ ...result, uploaders: result.uploaders ?? [] });
-  return { ...ofTask(result), upload, name: result.tag, uploader, profile };
+  return { ...ofTask(result), upload, name: result.studentName, uploader, profile };
 }
 
 export function taskId(result: Markable): TaskId {

@@ -99,7 +99,7 @@ function ownerFinder(
 ) {
   const byWork = indexBy(students, ({ files }) => sharedWorkOf(files));
   const byName = indexBy(students, ({ files }) =>
-    files.map((one) => keyOfAuthor(assignmentOf(one), one.tag)),
+    files.map((one) => keyOfAuthor(assignmentOf(one), one.studentName)),
   );
   const marksByName = indexBy(marks, ({ assignment, name }) => [keyOfAuthor(assignment, name)]);
 

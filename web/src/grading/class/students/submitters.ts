@@ -193,7 +193,9 @@ function haveDifferentAnswers(files: readonly Placed[]): boolean {
 /** A file that came by email joins the account that has its name and its profile, if only one has. */
 function withAccounts<One extends Upload>(groups: readonly One[][], accounts: readonly One[]): One[][] {
   const authorsOf = (uploads: readonly Upload[]): string[] =>
-    filesOf(uploads).flatMap((file) => (profileOf(file) ? [`${file.profile} ${keyOfName(file.tag)}`] : []));
+    filesOf(uploads).flatMap((file) =>
+      profileOf(file) ? [`${file.profile} ${keyOfName(file.studentName)}`] : [],
+    );
   const byAuthor = indexBy(accounts, (account) => authorsOf([account]));
 
   const ofAccount = new Map(accounts.map((account) => [account, [account]]));

@@ -33,7 +33,7 @@ export interface Uploader extends Person {
 
 interface SubmittedFile {
   file: string;
-  tag: string;
+  studentName: string;
   gradescope?: GradescopeSubmission;
 }
 
@@ -124,7 +124,10 @@ interface Occurrence {
 }
 
 /** Outermost first. */
-function occurrencesIn({ file, tag }: SubmittedFile, folders: ReadonlyMap<string, Candidates>): Occurrence[] {
+function occurrencesIn(
+  { file, studentName }: SubmittedFile,
+  folders: ReadonlyMap<string, Candidates>,
+): Occurrence[] {
   const found: Occurrence[] = [];
   for (const { name, parent } of namesIn(file)) {
     const uploaders = folders.get(parent)!.get(name);
@@ -132,7 +135,7 @@ function occurrencesIn({ file, tag }: SubmittedFile, folders: ReadonlyMap<string
 
     const { key } = uploaders[0]!;
     const inner = found.find((other) => other.key !== key)?.key;
-    found.unshift({ uploaders, key, parent, typed: keyOfName(tag), inner });
+    found.unshift({ uploaders, key, parent, typed: keyOfName(studentName), inner });
   }
   return found;
 }

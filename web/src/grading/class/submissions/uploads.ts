@@ -26,7 +26,7 @@ export interface Upload<File extends Placed = Placed> {
 }
 
 export function typedIn(files: readonly Placed[]): string[] {
-  const names = files.map(({ tag }) => tidy(tag)).filter((name) => name !== '');
+  const names = files.map(({ studentName }) => tidy(studentName)).filter((name) => name !== '');
   const spellings = indexBy(names.sort(), (name) => [keyOfName(name)]);
   return Array.from(spellings.values(), ([first]) => first!);
 }
@@ -34,10 +34,10 @@ export function typedIn(files: readonly Placed[]): string[] {
 /** A copy of a classmate's file has the classmate's profile, which says nothing about the account that uploaded it. */
 export function profileOf({
   profile,
-  tag,
+  studentName,
   uploaders,
-}: Pick<Placed, 'profile' | 'tag' | 'uploaders'>): string | undefined {
-  const isOwn = uploaders.length === 0 || uploaders.some((uploader) => fitsPerson(tag, uploader));
+}: Pick<Placed, 'profile' | 'studentName' | 'uploaders'>): string | undefined {
+  const isOwn = uploaders.length === 0 || uploaders.some((uploader) => fitsPerson(studentName, uploader));
   return isOwn ? profile : undefined;
 }
 
@@ -70,7 +70,7 @@ function countSharedFolders(files: readonly Placed[]): number {
 
 /** The same files give the same uploads, in whatever order they were dropped. */
 export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<File>[] {
-  const isNamed = ({ exercise, tag }: File): boolean => exercise !== '' && tidy(tag) !== '';
+  const isNamed = ({ exercise, studentName }: File): boolean => exercise !== '' && tidy(studentName) !== '';
   const known = all.filter((file) => file.uploaders.length > 0 || isNamed(file));
   const depth = countSharedFolders(known);
 
@@ -85,7 +85,7 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
       .find((folder) => !isZipName(folder) && withOneName.has(folder));
 
   function uploadOf(files: File[], keys: string[], uploader?: Uploader): Upload<File> {
-    const { file, tag } = files[0]!;
+    const { file, studentName } = files[0]!;
     const own = ownFolderOf(files[0]!);
 
     return {
@@ -96,7 +96,7 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
       path: file,
       segments: segmentsOf(file).slice(depth),
       hasFolder: own !== undefined,
-      ownFolder: uploader || own === undefined ? undefined : withoutTypedName(own, tag),
+      ownFolder: uploader || own === undefined ? undefined : withoutTypedName(own, studentName),
     };
   }
 
@@ -110,7 +110,7 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
   const others = known.filter(({ uploaders }) => uploaders.length === 0);
   const batches = [
     ...indexBy(others, (file) => [
-      JSON.stringify([folderOf(file), keyOfName(file.tag), file.profile]),
+      JSON.stringify([folderOf(file), keyOfName(file.studentName), file.profile]),
     ]).values(),
   ];
   const isWhole = (files: File[]): boolean =>
@@ -154,9 +154,11 @@ function keysOfWork<Files extends readonly Placed[]>(
   showsSender: (file: Placed) => boolean,
 ): Map<Files, string[]> {
   const byAnswers = indexBy(all, (files) => {
-    const { tag, profile } = files[0]!;
+    const { studentName, profile } = files[0]!;
     const answers = files.map((file) => `${file.exercise} ${file.digest ?? file.sequence}`).sort();
-    return [`work ${digest(JSON.stringify([keyOfName(tag), answers, ...(profile ? [profile] : [])]))}`];
+    return [
+      `work ${digest(JSON.stringify([keyOfName(studentName), answers, ...(profile ? [profile] : [])]))}`,
+    ];
   });
 
   const found = new Map<Files, string[]>();

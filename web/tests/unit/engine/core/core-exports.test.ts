@@ -37,8 +37,8 @@ test('a key that is undefined counts as absent, as it would in a file', () => {
 
 test('a wrong argument is refused with its place', () => {
   const whom = { exercise: 'two-leaders' };
-  expect(refusal(() => core.open_exercise({ ...whom, tag: 7 as never }))).toBe(
-    'question.tag: 7 is not allowed: expected a string',
+  expect(refusal(() => core.open_exercise({ ...whom, studentName: 7 as never }))).toBe(
+    'question.studentName: 7 is not allowed: expected a string',
   );
   expect(refusal(() => core.attempt_progress(whom, { actions: [], now_ms: -1 }))).toBe(
     'question.now_ms: -1 is not allowed: expected 0 to 600000 ms',
@@ -50,7 +50,7 @@ test('a wrong argument is refused with its place', () => {
 
 test('a damaged submission is unreadable, and the reason names the place', () => {
   const submission = core.write_hand_in(
-    { exercise: 'two-leaders', tag: 'Ada' },
+    { exercise: 'two-leaders', studentName: 'Ada' },
     { actions: [], until_ms: 10 },
   );
   const judged = (change: object) =>

@@ -79,13 +79,13 @@ async function readyText(): Promise<string> {
 }
 
 function pointsFor(exercise: string, work: Done): number {
-  const hand_in = askExercise({ ask: 'submission', exercise, tag: 'ada', ...work });
+  const hand_in = askExercise({ ask: 'submission', exercise, studentName: 'ada', ...work });
   const { items = [] } = askExercise({ ask: 'judge', hand_in, own: [exercise] });
   return items.reduce((sum, { points, share = 0 }) => sum + points * share, 0);
 }
 
 async function hashOfStudent(exercise: string): Promise<string | undefined> {
-  const { scenario, startMs } = askExercise({ ask: 'open', exercise, tag: 'ada' });
+  const { scenario, startMs } = askExercise({ ask: 'open', exercise, studentName: 'ada' });
   await run.open(scenario, { to: microseconds(startMs ?? 0) });
   return hash();
 }

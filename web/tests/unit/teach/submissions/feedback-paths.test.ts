@@ -11,7 +11,7 @@ await realCore();
 
 const resultOf = (upload: string): Result => ({
   ...unjudged(`download.zip/${upload}`, ''),
-  tag: 'Ann Lee',
+  studentName: 'Ann Lee',
   exercise: 'task',
   verdict: 'solved',
 });

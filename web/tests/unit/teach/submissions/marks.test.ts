@@ -55,10 +55,10 @@ test('a mark survives an edit and an unchanged text, and applies to nothing else
   const asks = STRAGGLER.asks.map((ask) => (ask.written ? { ...ask, says: 'Why?', points: 8 } : ask));
 
   expect(total([graded(submission(ANSWERS), sealed({ asks }))], mark)).toBe(10);
-  expect(total([graded(submission({ why: `${ANSWERS.why}\n` }, { tag: 'ANA' }))], mark)).toBe(5);
+  expect(total([graded(submission({ why: `${ANSWERS.why}\n` }, { studentName: 'ANA' }))], mark)).toBe(5);
 
   expect(total([graded(submission({ why: 'Its log is ahead.' }))], mark)).toBeNull();
-  expect(total([graded(submission(ANSWERS, { tag: 'Ben' }))], mark)).toBeNull();
+  expect(total([graded(submission(ANSWERS, { studentName: 'Ben' }))], mark)).toBeNull();
   expect(total([{ ...graded(), made_for: { identity: 'other', title: '', tasks: [] } }], mark)).toBeNull();
 });
 
@@ -126,7 +126,7 @@ test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (see
 
 test('two tabs keep each other’s marks, and an older file replaces none', async () => {
   stubStorage('localStorage');
-  const [ana, ben] = [markFor(graded(), 0), markFor(graded(submission(ANSWERS, { tag: 'Ben' })), 0)];
+  const [ana, ben] = [markFor(graded(), 0), markFor(graded(submission(ANSWERS, { studentName: 'Ben' })), 0)];
   const openTab = () => {
     vi.resetModules();
     return import('../../../../src/teach/submissions/stored-marks');

@@ -13,7 +13,7 @@ const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...unjudged(file, ''),
   verdict: 'solved',
   exercise: 'two-leaders',
-  tag: file,
+  studentName: file,
   score: 1,
   ...more,
 });
@@ -30,8 +30,8 @@ describe('similar submissions', () => {
 
   test('exclude the same student twice, other exercises, and submissions without actions', () => {
     const rows = rowsOf([
-      result('a', { sequence: sixTimes('crash S1'), tag: 'ada' }),
-      result('b', { sequence: sixTimes('crash S1'), tag: 'ada' }),
+      result('a', { sequence: sixTimes('crash S1'), studentName: 'ada' }),
+      result('b', { sequence: sixTimes('crash S1'), studentName: 'ada' }),
       result('c', { sequence: sixTimes('crash S1'), exercise: 'figure-8' }),
       result('d', { sequence: '' }),
       result('e', { sequence: '' }),
@@ -49,7 +49,7 @@ describe('similar submissions', () => {
 
   test('include an unchanged copy of another student’s file', () => {
     const copied = (...files: string[]) =>
-      rowsOf(files.map((file) => result(file, { sequence: 'crash S1', tag: 'ada' }))).map(
+      rowsOf(files.map((file) => result(file, { sequence: 'crash S1', studentName: 'ada' }))).map(
         ({ alike }) => alike,
       );
     expect(copied('Ada_12/two-leaders-ada.json', 'Bob_34/two-leaders-ada.json')).toEqual([1, 1]);
@@ -97,7 +97,7 @@ describe('the table is sorted', () => {
 test('the CSV quotes what students wrote, and never turns it into a formula', () => {
   const csv = asCsv([
     result('x.json', {
-      tag: '=HYPERLINK("http://x")',
+      studentName: '=HYPERLINK("http://x")',
       reason: 'one, "two"\nthree',
       score: 1 / 3,
       verdict: 'unsolved',
@@ -130,7 +130,7 @@ function fakeJudges() {
           judge.close();
           throw new Error('out of memory');
         }
-        return { answer: result('', { tag: hand_in }) as Judgement };
+        return { answer: result('', { studentName: hand_in }) as Judgement };
       },
       close() {
         counts.ended += Number(judge.isOpen);
@@ -154,8 +154,8 @@ async function judged(all: Submission[], spawn: SpawnJudge, workers: number, can
       salts: ['s'],
       own: [],
       cancel: cancel.signal,
-      judged: (index, { verdict, tag, reason }) => {
-        found[index] = `${verdict} ${tag || reason}`;
+      judged: (index, { verdict, studentName, reason }) => {
+        found[index] = `${verdict} ${studentName || reason}`;
         if (found.filter(Boolean).length === 2 && all.length > 50) cancel.abort();
       },
     },
@@ -168,7 +168,7 @@ describe('submissions are judged in parallel', () => {
   test('once each and in order, by no more workers than there are submissions', async () => {
     const { counts, spawn } = fakeJudges();
     expect(await judged(submissions('a', 'b', 'c', 'd', 'e'), spawn, 3)).toEqual(
-      ['a', 'b', 'c', 'd', 'e'].map((tag) => `solved ${tag}`),
+      ['a', 'b', 'c', 'd', 'e'].map((studentName) => `solved ${studentName}`),
     );
     expect(counts).toMatchObject({ spawned: 3, ended: 3, max: 3 });
     const few = fakeJudges();

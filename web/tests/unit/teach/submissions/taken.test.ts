@@ -63,9 +63,9 @@ const assignment = (text: string, ...history: string[]): string =>
     lessons: [],
     exercises: [{ text }],
   });
-const submission = (of: string, tag = 'ada'): string => {
+const submission = (of: string, studentName = 'ada'): string => {
   const done = JSON.parse(read('solution.json')) as { actions: TimedAction[]; until_ms: number };
-  return askExercise({ ask: 'submission', exercise: of, tag, ...done });
+  return askExercise({ ask: 'submission', exercise: of, studentName, ...done });
 };
 
 const dropped = (files: Record<string, string>): Dropped[] =>
@@ -86,10 +86,10 @@ describe('submissions are judged', () => {
 
   test('only with their assignment’s salt if they depend on it, and a wrong salt is reported', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
-    const [exercise, tag] = ['tune-timeouts', 'ada'];
+    const [exercise, studentName] = ['tune-timeouts', 'ada'];
     const settings = { election_timeout_ms: [200, 600] as [number, number], heartbeat_ms: 70 };
     const files = {
-      'tuned.json': askExercise({ ask: 'submission', exercise, tag, key, settings }),
+      'tuned.json': askExercise({ ask: 'submission', exercise, studentName, key, settings }),
       'acted.json': submission('two-leaders'),
     };
     await take({ 'week-5.course.json': assignment(read('exercise.json')) });
@@ -125,7 +125,13 @@ describe('submissions are judged', () => {
 
   test('without a salt if their assignment has none', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const handed = askExercise({
+      ask: 'submission',
+      exercise: 'who-wins',
+      studentName: 'ada',
+      draw: '1',
+      answers,
+    });
     const unsalted = { title: 'Week 5', lessons: [], exercises: [{ text: read('exercise.json') }] };
     await take({ 'week-5.course.json': assignmentFileOf(unsalted) });
     await take({ 'predicted.json': handed });
@@ -148,7 +154,7 @@ describe('submissions are judged', () => {
         'a.json': askExercise({
           ask: 'submission',
           exercise: 'who-wins',
-          tag: 'ada',
+          studentName: 'ada',
           key,
           draw: '1',
           answers,
@@ -182,7 +188,13 @@ describe('submissions are judged', () => {
 
   test('with a question if the salt matches none of them', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const handed = askExercise({
+      ask: 'submission',
+      exercise: 'who-wins',
+      studentName: 'ada',
+      draw: '1',
+      answers,
+    });
     await take({ 'predicted.json': handed, 'acted.json': submission('two-leaders') });
     expect(verdicts()).toEqual(['predicted.json: wrong-seed', 'acted.json: solved']);
     expect(submissions.allUseAnotherSalt.value).toBe(true);
@@ -196,7 +208,13 @@ describe('submissions are judged', () => {
     await take({ 'acted.json': submission('two-leaders') });
     expect(submissions.lacksSalt.value).toBe(false);
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const handed = askExercise({
+      ask: 'submission',
+      exercise: 'who-wins',
+      studentName: 'ada',
+      draw: '1',
+      answers,
+    });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['acted.json: solved', 'predicted.json: unsolved']);
     expect(submissions.lacksSalt.value).toBe(true);
@@ -229,14 +247,16 @@ describe('submissions are judged', () => {
   test('separately if two files share a name, and once if they are identical', async () => {
     const [ada, bob] = [submission('two-leaders'), submission('two-leaders', 'bob')];
     for (const text of [ada, bob, ada, bob]) await take({ 'two-leaders.json': text });
-    expect(graded.results.value.map(({ file, tag }) => [file, tag])).toEqual([
+    expect(graded.results.value.map(({ file, studentName }) => [file, studentName])).toEqual([
       ['two-leaders.json', 'ada'],
       ['two-leaders.json (2)', 'bob'],
     ]);
   });
 
   test('as two uploads if two zips share a name, and once if they are identical', async () => {
-    const [first, second] = ['ada', 'Ada'].map((tag) => zipOf({ 'a.json': submission('two-leaders', tag) }));
+    const [first, second] = ['ada', 'Ada'].map((studentName) =>
+      zipOf({ 'a.json': submission('two-leaders', studentName) }),
+    );
     for (const bytes of [first!, second!, first!, second!])
       await submissions.take({
         files: [{ name: 'ada.zip', file: new File([bytes], 'ada.zip') }],
