@@ -3,7 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 import { judgeCodeInSandbox, programCalls } from '../debugger/cli/thread-calls';
 import { compareCalls } from '../src/engine/jobs/compare-calls';
 import { coreCalls } from '../src/engine/jobs/core-calls';
-import { judge_hand_in } from '../src/engine/pkg/raft_playground.js';
+import { judge_submission } from '../src/engine/pkg/raft_playground.js';
 import type { Result } from '../src/grading/results';
 import { isCode, withoutSteps } from '../src/share/submission-files';
 import { judgedWithAny, type Spellings } from '../src/share/salt-spellings';
@@ -40,7 +40,7 @@ function judge(
 
   return judgedWithAny(
     salts,
-    (salt) => judge_hand_in({ hand_in: text, salt, own: withoutSteps(own), earlier }),
+    (salt) => judge_submission({ submission: text, salt, own: withoutSteps(own), earlier }),
     ({ verdict }) => verdict === 'wrong-seed',
   );
 }

@@ -13,7 +13,7 @@ use super::schedule::Played;
 use super::shrink::Shrink;
 use super::submission::{LONGEST_SUBMISSION, Work, completed, write_submission};
 use super::tune::Trial;
-use super::verdict::{HandInVerdict, PartJudged};
+use super::verdict::{PartJudged, SubmissionVerdict};
 use super::{Exercise, Schedule, Task};
 
 /// The page adds the assignment's name and task ids to a submission, which must then still fit.
@@ -83,11 +83,11 @@ pub(super) struct Judged {
 pub(super) type Claim = (Option<String>, Option<Vec<bool>>);
 
 /// Why the work cannot be scored.
-pub(super) struct Stop(pub HandInVerdict, pub String);
+pub(super) struct Stop(pub SubmissionVerdict, pub String);
 
 impl Stop {
     pub fn other_kind() -> Self {
-        Self(HandInVerdict::Unreadable, "it is for a different kind of exercise".into())
+        Self(SubmissionVerdict::Unreadable, "it is for a different kind of exercise".into())
     }
 }
 

@@ -14,8 +14,7 @@ enum Request {
     Open,
     Progress,
     Permit,
-    #[serde(rename = "hand_in")]
-    Submit,
+    Submission,
     Judge,
     Key,
     HiddenSeed,
@@ -39,7 +38,7 @@ pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String
         Request::Open => to_json(&open(root.derived()?)?),
         Request::Progress => to_json(&progress(root.derived()?, &root.derived()?, cache)?),
         Request::Permit => to_json(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
-        Request::Submit => to_json(&submit(root.derived()?, &json)?),
+        Request::Submission => to_json(&submit(root.derived()?, &json)?),
         Request::Judge => to_json(&judged(&root.derived()?)?),
         Request::Key => to_json(&root.derived::<Salted>()?.assignment_key()),
         Request::HiddenSeed => to_json(&root.derived::<Salted>()?.hidden_seed()),

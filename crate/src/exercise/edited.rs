@@ -11,7 +11,7 @@ use crate::json::Json;
 use super::assigned::{AssignmentSecrets, Judged, Stop};
 use super::questions::grade::GradedItem;
 use super::submission::Envelope;
-use super::verdict::{HandInVerdict, not_met};
+use super::verdict::{SubmissionVerdict, not_met};
 use super::{Exercise, Task};
 
 /// An earlier version of a task.
@@ -57,7 +57,7 @@ pub(super) fn grade_as_asked(
 /// Fails if the edit may have cost the student points.
 pub(super) fn check(task: &Task, envelope: &Envelope, judged: &Judged) -> Result<(), Stop> {
     if judged.trace != envelope.trace {
-        return Err(Stop(HandInVerdict::OtherVersion, "the run is different".into()));
+        return Err(Stop(SubmissionVerdict::OtherVersion, "the run is different".into()));
     }
 
     let is_solved = judged.parts.iter().all(|part| part.met);
@@ -72,17 +72,17 @@ pub(super) fn check(task: &Task, envelope: &Envelope, judged: &Judged) -> Result
     if is_solved || has_fixed_goal || keeps_claim {
         return Ok(());
     }
-    Err(Stop(HandInVerdict::OtherVersion, format!("some goals are {}", not_met(&judged.parts))))
+    Err(Stop(SubmissionVerdict::OtherVersion, format!("some goals are {}", not_met(&judged.parts))))
 }
 
 /// Blames the edit for a rejected answer, because the student's version may have allowed it.
 pub(super) fn excuse(task: &Task, Stop(verdict, reason): Stop) -> Stop {
     let reason = match (verdict, task) {
         // A prediction's seed depends on the salt and the student, and not on the version.
-        (HandInVerdict::WrongSeed, Task::Predict(_)) => return Stop(verdict, reason),
-        (HandInVerdict::WrongSeed, _) => "the seed is different",
+        (SubmissionVerdict::WrongSeed, Task::Predict(_)) => return Stop(verdict, reason),
+        (SubmissionVerdict::WrongSeed, _) => "the seed is different",
         _ => &reason,
     };
     let message = format!("it was made for another version of the exercise, and in this one {reason}");
-    Stop(HandInVerdict::OtherVersion, message)
+    Stop(SubmissionVerdict::OtherVersion, message)
 }

@@ -25,7 +25,7 @@ pub(super) fn share_earned(
 #[cfg(test)]
 mod tests {
     use crate::exercise::{
-        BUNDLED, Exercise, HandInVerdict, Salt, Student, judge, work_of, write_submission,
+        BUNDLED, Exercise, Salt, Student, SubmissionVerdict, judge, work_of, write_submission,
     };
     use crate::json::Json;
 
@@ -43,7 +43,7 @@ mod tests {
         let seed = exercise.task.scenario().seed;
         let text = write_submission(&exercise, &student, seed, &done, claim.as_deref(), trace.as_deref());
         let judgement = judge(&|_: &str| Some(exercise.clone()), &text, &salt);
-        assert_eq!(judgement.verdict, HandInVerdict::Unsolved, "{}", judgement.reason);
+        assert_eq!(judgement.verdict, SubmissionVerdict::Unsolved, "{}", judgement.reason);
         judgement.score
     }
 

@@ -19,14 +19,14 @@ use super::replica_set::ReplicaSet;
 use super::salt::Salt;
 use super::single_question::SingleQuestion;
 use super::submission::{Envelope, LONGEST_SUBMISSION, Work, newer_format};
-use super::verdict::{HandInVerdict, PartJudged, not_met};
+use super::verdict::{PartJudged, SubmissionVerdict, not_met};
 
 /// The result of judging a submission.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
 pub struct Judgement {
     /// The verdict.
-    pub verdict: HandInVerdict,
+    pub verdict: SubmissionVerdict,
     /// Why, in a sentence; empty if it is solved.
     pub reason: String,
     /// The exercise, as the submission names it.
@@ -96,7 +96,7 @@ impl Judgement {
 
     const fn empty() -> Self {
         Self {
-            verdict: HandInVerdict::Unreadable,
+            verdict: SubmissionVerdict::Unreadable,
             reason: String::new(),
             exercise: String::new(),
             kind: "",
@@ -121,13 +121,13 @@ impl Judgement {
         secrets: AssignmentSecrets<'_>,
     ) -> Result<(), Stop> {
         let json = parsed(text)?;
-        let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
+        let unreadable = |bad: BadInput| Stop(SubmissionVerdict::Unreadable, bad.to_string());
         if let Some(version) = newer_format(&json) {
             let message = format!(
                 "it was made by a newer version of Raft Playground, in format version {version}: grade it \
                  with that release"
             );
-            return Err(Stop(HandInVerdict::OtherVersion, message));
+            return Err(Stop(SubmissionVerdict::OtherVersion, message));
         }
         let envelope = Envelope::read(&json).map_err(unreadable)?;
         self.exercise.clone_from(&envelope.exercise);
@@ -144,7 +144,7 @@ impl Judgement {
                 set.grade(&secrets.key, &envelope, &json)
             } else {
                 let message = format!("there is no exercise \"{}\" here", envelope.exercise);
-                return Err(Stop(HandInVerdict::UnknownExercise, message));
+                return Err(Stop(SubmissionVerdict::UnknownExercise, message));
             };
             self.kind = puzzle_set::KIND;
             let graded = graded?;
@@ -215,7 +215,7 @@ impl Judgement {
         }
 
         let answers = answers::read(questions, JsonCursor::root(json, "hand-in"))
-            .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
+            .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let is_changed =
             |question: &&_| !matches!(version, Version::Same) && !answers::was_asked(question, json);
         let changed: Vec<_> = questions.list.iter().filter(is_changed).collect();
@@ -239,7 +239,7 @@ impl Judgement {
 
         if let Some(item) = items.iter().find(|item| item.changed) {
             let reason = format!("“{}” is new or has changed", item.says);
-            let stop = edited::excuse(&exercise.task, Stop(HandInVerdict::OtherVersion, reason));
+            let stop = edited::excuse(&exercise.task, Stop(SubmissionVerdict::OtherVersion, reason));
             // A student's page asks for a new answer. The teacher gets the items, because the others still count.
             if secrets.salt.is_none() {
                 return Err(stop);
@@ -250,8 +250,8 @@ impl Judgement {
 
         self.score = points_earned(&items) / items.iter().map(|item| item.points).sum::<f64>();
         (self.verdict, self.reason) = match shortfall(&items) {
-            Some(reason) => (HandInVerdict::Unsolved, reason),
-            None => (HandInVerdict::Solved, String::new()),
+            Some(reason) => (SubmissionVerdict::Unsolved, reason),
+            None => (SubmissionVerdict::Solved, String::new()),
         };
         Ok(items)
     }
@@ -266,14 +266,14 @@ impl Judgement {
         mut version: Version,
     ) -> Result<Version, Stop> {
         let work = Work::read(json, "hand-in", exercise)
-            .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
+            .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let due = seed_of(exercise, &secrets.key, &envelope.student);
         if envelope.seed != due {
             let message = format!(
                 "its seed is {}, but this student's is {due}: the tag or the assignment's salt differs",
                 envelope.seed
             );
-            return Err(Stop(HandInVerdict::WrongSeed, message));
+            return Err(Stop(SubmissionVerdict::WrongSeed, message));
         }
         if let Work::Actions { actions, .. } = &work {
             self.actions = actions.len();
@@ -302,7 +302,7 @@ impl Judgement {
             }
         }
 
-        self.score = if self.verdict == HandInVerdict::Solved {
+        self.score = if self.verdict == SubmissionVerdict::Solved {
             1.0
         } else {
             share_earned(&self.parts, &*assigned, &work, &mut self.events)
@@ -312,9 +312,9 @@ impl Judgement {
 
     fn take_graded(&mut self, Graded { parts, part_scores, score, reason }: Graded) {
         if parts.iter().all(|part| part.met) {
-            self.verdict = HandInVerdict::Solved;
+            self.verdict = SubmissionVerdict::Solved;
         } else {
-            self.verdict = HandInVerdict::Unsolved;
+            self.verdict = SubmissionVerdict::Unsolved;
             self.reason = reason;
         }
         self.parts = parts;
@@ -334,8 +334,8 @@ impl Judgement {
         });
         // A difference means tampering, unless another engine could explain it.
         let differs = |elsewhere: &str, here: &str| match &other_engine {
-            Some(message) => Stop(HandInVerdict::OtherVersion, format!("{message}, {elsewhere}")),
-            None => Stop(HandInVerdict::Tampered, here.into()),
+            Some(message) => Stop(SubmissionVerdict::OtherVersion, format!("{message}, {elsewhere}")),
+            None => Stop(SubmissionVerdict::Tampered, here.into()),
         };
         if envelope.trace != judged.trace {
             let here = "its hash does not match a replay of its actions";
@@ -349,9 +349,9 @@ impl Judgement {
             return Err(differs("which grades its goals differently", here));
         }
         if met.iter().all(|&met| met) {
-            self.verdict = HandInVerdict::Solved;
+            self.verdict = SubmissionVerdict::Solved;
         } else {
-            self.verdict = HandInVerdict::Unsolved;
+            self.verdict = SubmissionVerdict::Unsolved;
             self.reason = judged.reason.unwrap_or_else(|| not_met(&self.parts));
             // Tuning submissions have no hash to show that the other engine behaved the same.
             if let Some(message) = other_engine.filter(|_| !has_run) {
@@ -365,11 +365,14 @@ impl Judgement {
 fn parsed(text: &str) -> Result<Json, Stop> {
     if text.len() > LONGEST_SUBMISSION {
         let message = format!("it is too long for a submission: at most {LONGEST_SUBMISSION} bytes");
-        return Err(Stop(HandInVerdict::Oversized, message));
+        return Err(Stop(SubmissionVerdict::Oversized, message));
     }
     Json::parse_up_to(text, LONGEST_SUBMISSION).map_err(|bad| {
-        let verdict =
-            if Json::is_truncated(text) { HandInVerdict::Truncated } else { HandInVerdict::Unreadable };
+        let verdict = if Json::is_truncated(text) {
+            SubmissionVerdict::Truncated
+        } else {
+            SubmissionVerdict::Unreadable
+        };
         Stop(verdict, bad.to_string())
     })
 }

@@ -13,7 +13,7 @@ use super::assigned::Stop;
 use super::engine::engine;
 use super::salt::{AssignmentKey, Student};
 use super::submission::{Envelope, FORMAT};
-use super::verdict::{HandInVerdict, PartJudged};
+use super::verdict::{PartJudged, SubmissionVerdict};
 
 /// The kind of such an exercise in a `Judgement`.
 pub(super) const KIND: &str = "puzzles";
@@ -114,15 +114,15 @@ impl PuzzleSet {
 
     /// Grades a submission. The result never contains a right answer, because students may read it and submit again.
     pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
-        let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
+        let unreadable = |bad: BadInput| Stop(SubmissionVerdict::Unreadable, bad.to_string());
         let student_name = &envelope.student.name;
         let puzzles = self
             .puzzles(key, student_name)
-            .map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
+            .map_err(|bad| Stop(SubmissionVerdict::OtherVersion, bad.to_string()))?;
         let answers = answers_in(json, self.count).map_err(unreadable)?;
         if envelope.seed != u64::from(self.seed(key, student_name, 0)) {
             let reason = "its puzzles are not this student's: the name or the assignment's salt differs";
-            return Err(Stop(HandInVerdict::WrongSeed, reason.into()));
+            return Err(Stop(SubmissionVerdict::WrongSeed, reason.into()));
         }
         Graded::of_puzzles(puzzles.iter().map(|(_, asked)| asked), &answers).map_err(unreadable)
     }
@@ -220,9 +220,9 @@ mod tests {
     #[test]
     fn each_puzzle_earns_its_share() {
         let all = graded(&submission(4));
-        assert_eq!((all.verdict, all.score, all.kind), (HandInVerdict::Solved, 1.0, KIND));
+        assert_eq!((all.verdict, all.score, all.kind), (SubmissionVerdict::Solved, 1.0, KIND));
         let one = graded(&submission(1));
-        assert_eq!((one.verdict, one.score), (HandInVerdict::Unsolved, 0.25));
+        assert_eq!((one.verdict, one.score), (SubmissionVerdict::Unsolved, 0.25));
         assert!(!one.sequence.is_empty() && one.sequence == all.sequence, "the same puzzles are alike");
         assert_eq!(one.parts[3].measured.as_deref(), Some("no answer"));
     }
@@ -230,9 +230,12 @@ mod tests {
     #[test]
     fn a_copy_under_another_name_or_salt_earns_nothing() {
         let copy = graded(&submission(4).replace("Ann", "Bob"));
-        assert_eq!((copy.verdict, copy.score), (HandInVerdict::WrongSeed, 0.0));
-        assert_eq!(judge(&bundled, &submission(4), &Salt::new("spring")).verdict, HandInVerdict::WrongSeed);
-        assert_eq!(graded(&submission(4).replace("Ann", " ANN")).verdict, HandInVerdict::Solved);
+        assert_eq!((copy.verdict, copy.score), (SubmissionVerdict::WrongSeed, 0.0));
+        assert_eq!(
+            judge(&bundled, &submission(4), &Salt::new("spring")).verdict,
+            SubmissionVerdict::WrongSeed
+        );
+        assert_eq!(graded(&submission(4).replace("Ann", " ANN")).verdict, SubmissionVerdict::Solved);
     }
 
     #[test]
@@ -263,8 +266,8 @@ mod tests {
             assert!(PuzzleSet::named(id).is_none(), "{id}");
         }
         let newer = submission(4).replace("puzzles-v1", "puzzles-v99");
-        assert_eq!(graded(&newer).verdict, HandInVerdict::OtherVersion);
+        assert_eq!(graded(&newer).verdict, SubmissionVerdict::OtherVersion);
         let too_few = submission(0).replacen("null,", "", 1);
-        assert_eq!(graded(&too_few).verdict, HandInVerdict::Unreadable);
+        assert_eq!(graded(&too_few).verdict, SubmissionVerdict::Unreadable);
     }
 }

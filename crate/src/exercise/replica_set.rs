@@ -10,7 +10,7 @@ use super::assigned::Stop;
 use super::puzzle_set::{Graded, answers_in, submission_text};
 use super::salt::{AssignmentKey, Student};
 use super::submission::Envelope;
-use super::verdict::{HandInVerdict, PartJudged};
+use super::verdict::{PartJudged, SubmissionVerdict};
 
 const MAX_CASES: usize = 24;
 
@@ -74,15 +74,15 @@ impl ReplicaSet {
 
     /// Grades a submission. The result names no idea and no right answer, because students may read it and submit again.
     pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
-        let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
+        let unreadable = |bad: BadInput| Stop(SubmissionVerdict::Unreadable, bad.to_string());
         let student_name = &envelope.student.name;
         let cases = self
             .cases(key, student_name)
-            .map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
+            .map_err(|bad| Stop(SubmissionVerdict::OtherVersion, bad.to_string()))?;
         let answers = self.answers_in(json).map_err(unreadable)?;
         if envelope.seed != u64::from(self.seed(key, student_name)) {
             let reason = "its cases are not this student's: the name or the assignment's salt differs";
-            return Err(Stop(HandInVerdict::WrongSeed, reason.into()));
+            return Err(Stop(SubmissionVerdict::WrongSeed, reason.into()));
         }
 
         let mut parts = Vec::new();
@@ -90,7 +90,7 @@ impl ReplicaSet {
         for (number, (case, answer)) in (1..).zip(cases.iter().zip(&answers)) {
             let verdict = answer.as_ref().map(|answer| case.judge(answer)).transpose();
             let in_case =
-                |bad| Stop(HandInVerdict::Unreadable, format!("the answer to case {number}: {bad}"));
+                |bad| Stop(SubmissionVerdict::Unreadable, format!("the answer to case {number}: {bad}"));
             let is_right = verdict.map_err(in_case)?.map(|verdict| verdict.is_right);
 
             let measured = match is_right {
@@ -143,9 +143,9 @@ mod tests {
     #[test]
     fn each_case_earns_one_point_or_none() {
         let all = graded(&submission(12));
-        assert_eq!((all.verdict, all.score, all.kind), (HandInVerdict::Solved, 1.0, "puzzles"));
+        assert_eq!((all.verdict, all.score, all.kind), (SubmissionVerdict::Solved, 1.0, "puzzles"));
         let three = graded(&submission(3));
-        assert_eq!((three.verdict, three.score), (HandInVerdict::Unsolved, 0.25));
+        assert_eq!((three.verdict, three.score), (SubmissionVerdict::Unsolved, 0.25));
         assert_eq!(three.parts[3].measured.as_deref(), Some("no answer"));
 
         let one_wrong = graded(&submission(12).replacen("\"follower\"", "\"candidate\"", 1));
@@ -155,9 +155,9 @@ mod tests {
     #[test]
     fn a_copy_under_another_name_or_salt_earns_nothing() {
         let text = submission(12);
-        assert_eq!(graded(&text.replace("Ann", "Bob")).verdict, HandInVerdict::WrongSeed);
-        assert_eq!(judge(&bundled, &text, &Salt::new("spring")).verdict, HandInVerdict::WrongSeed);
-        assert_eq!(graded(&text.replace("Ann", " ANN")).verdict, HandInVerdict::Solved);
+        assert_eq!(graded(&text.replace("Ann", "Bob")).verdict, SubmissionVerdict::WrongSeed);
+        assert_eq!(judge(&bundled, &text, &Salt::new("spring")).verdict, SubmissionVerdict::WrongSeed);
+        assert_eq!(graded(&text.replace("Ann", " ANN")).verdict, SubmissionVerdict::Solved);
     }
 
     #[test]
@@ -168,11 +168,14 @@ mod tests {
             assert!(ReplicaSet::named(id).is_none(), "{id}");
         }
         let text = submission(1);
-        assert_eq!(graded(&text.replace("replica-v1", "replica-v99")).verdict, HandInVerdict::OtherVersion);
-        assert_eq!(graded(&text.replacen(",null", "", 1)).verdict, HandInVerdict::Unreadable);
+        assert_eq!(
+            graded(&text.replace("replica-v1", "replica-v99")).verdict,
+            SubmissionVerdict::OtherVersion
+        );
+        assert_eq!(graded(&text.replacen(",null", "", 1)).verdict, SubmissionVerdict::Unreadable);
 
         let impossible = graded(&text.replacen("\"term\":", "\"term\":10", 1));
-        assert_eq!(impossible.verdict, HandInVerdict::Unreadable);
+        assert_eq!(impossible.verdict, SubmissionVerdict::Unreadable);
         assert!(impossible.reason.starts_with("the answer to case 1: term"), "{}", impossible.reason);
     }
 }

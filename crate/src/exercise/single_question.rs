@@ -17,7 +17,7 @@ use super::puzzle_set::{self, Graded};
 use super::read;
 use super::salt::version_of;
 use super::submission::Envelope;
-use super::verdict::{HandInVerdict, PartJudged};
+use super::verdict::{PartJudged, SubmissionVerdict};
 
 /// The format version of a question's text and of its answer.
 const FORMAT: u64 = 1;
@@ -91,7 +91,7 @@ impl SingleQuestion {
     pub fn grade(&self, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
         if envelope.version != self.version {
             return Err(Stop(
-                HandInVerdict::OtherVersion,
+                SubmissionVerdict::OtherVersion,
                 "it answers another version of this question".into(),
             ));
         }
@@ -103,7 +103,7 @@ impl SingleQuestion {
                 answer_in(json).and_then(|answer| Graded::of_puzzles([asked], &[answer]))
             }
         };
-        graded.map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))
+        graded.map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))
     }
 }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum HandInVerdict {
+pub enum SubmissionVerdict {
     /// All parts of the goal are met.
     Solved,
     /// Some are not.

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use raft_playground::exercise::{
-    BUNDLED, Exercise, HandInVerdict, Judgement, Salt, Student, Work, bundled, judge, seed_of, work_of,
+    BUNDLED, Exercise, Judgement, Salt, Student, SubmissionVerdict, Work, bundled, judge, seed_of, work_of,
     write_submission,
 };
 use raft_playground::json::Json;
@@ -81,7 +81,7 @@ fn every_solution_solves_its_exercise() {
         assert!(!solutions.is_empty(), "{name} has a solution");
         for (file, done) in solutions {
             let judgement = judged(&exercise, &done);
-            if judgement.verdict != HandInVerdict::Solved || judgement.score != 1.0 {
+            if judgement.verdict != SubmissionVerdict::Solved || judgement.score != 1.0 {
                 wrong.push(format!("{name}/{file}: {judgement:#?}"));
             }
         }
@@ -134,7 +134,7 @@ fn the_worked_example_of_the_reference_is_an_exercise_that_can_be_solved() {
     let (_, done) = beside("03-split-vote", "solution").remove(0);
     let submitted = submitted(&exercise, &done);
     let judgement = judge(&|_: &str| Some(exercise.clone()), &submitted, &Salt::new(""));
-    assert_eq!(judgement.verdict, HandInVerdict::Solved, "{judgement:#?}");
+    assert_eq!(judgement.verdict, SubmissionVerdict::Solved, "{judgement:#?}");
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn the_tuning_limits_can_be_met_with_any_salt() {
     let submitted = submitted(&exercise, &done);
     for salt in 0..10 {
         let judgement = judge(&bundled, &submitted, &Salt::new(&format!("salt {salt}")));
-        assert_eq!(judgement.verdict, HandInVerdict::Solved, "{salt}: {judgement:#?}");
+        assert_eq!(judgement.verdict, SubmissionVerdict::Solved, "{salt}: {judgement:#?}");
     }
 }
 
@@ -194,7 +194,7 @@ fn rewording_an_event_does_not_change_a_stored_goal() {
     let done =
         Json::parse(r#"{ "studentName": "Ada", "actions": [], "until_ms": 1000 }"#).expect("it is JSON");
     let judgement = judge(&|_| Some(stored.clone()), &submitted(&stored, &done), &Salt::new(""));
-    assert_eq!(judgement.verdict, HandInVerdict::Solved, "{}", judgement.reason);
+    assert_eq!(judgement.verdict, SubmissionVerdict::Solved, "{}", judgement.reason);
 }
 
 #[test]
@@ -209,6 +209,6 @@ fn a_run_without_end_is_given_up() {
     let ada = Student { name: "ada".into(), draw: String::new() };
     let submission = write_submission(&storm, &ada, 1, &Json::parse(work).expect("it is JSON"), None, None);
     let judgement = judge(&|_: &str| Some(storm.clone()), &submission, &Salt::new(""));
-    assert_eq!(judgement.verdict, HandInVerdict::TooMuchWork, "{}", judgement.reason);
+    assert_eq!(judgement.verdict, SubmissionVerdict::TooMuchWork, "{}", judgement.reason);
     assert!(judgement.events <= 100_000);
 }

@@ -10,13 +10,13 @@ import { digest } from '../share/digest';
 import { profileIdIn } from '../share/profile-id';
 import type { Points } from '../share/assignment';
 import type { NoText } from '../files/decoded';
-import type { HandInVerdict, Judgement } from '../engine/protocol/exercise-protocol';
+import type { SubmissionVerdict, Judgement } from '../engine/protocol/exercise-protocol';
 import { assignmentNamedIn, isForOtherAssignment, type AssignmentName } from '../share/assignment-id';
 
 /** The result for a file. `unjudged`: the judge failed, the file could not be read, or it needs another salt or a mark. */
 export interface Result extends Omit<Judgement, 'verdict'> {
   file: string;
-  verdict: HandInVerdict | 'unjudged';
+  verdict: SubmissionVerdict | 'unjudged';
   items?: Item[];
   /** Identifies the work in the file, so that an override survives an unchanged resubmission. */
   digest?: string;

@@ -301,7 +301,7 @@ test('both Unicode spellings of a salt are one salt, and an assignment file deci
       assignmentFileOf({ title: 'Accents', key, lessons: [], exercises: [{ id: 'who-wins' }] }),
     );
     const other = spellings.find((one) => one !== made)!;
-    for (const [hand_in, more] of [
+    for (const [submitted, more] of [
       [
         askExercise({ ask: 'submission', exercise: 'who-wins', studentName: 'ada', key, draw: '1', answers }),
         [],
@@ -311,10 +311,10 @@ test('both Unicode spellings of a salt are one salt, and an assignment file deci
         ['--exercise', assignment],
       ],
     ] as const) {
-      await writeFile(file, hand_in);
+      await writeFile(file, submitted);
       const { stdout } = await called('verify', file, '--salt', other, '--json', ...more);
       expect(results(stdout)).toMatchObject([
-        { file, ...askExercise({ ask: 'judge', hand_in, salt: made }) },
+        { file, ...askExercise({ ask: 'judge', submission: submitted, salt: made }) },
       ]);
     }
   }

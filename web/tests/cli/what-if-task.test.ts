@@ -101,9 +101,9 @@ test('a disputed question, a change without a run, and a newer task are not grad
 });
 
 test('an answer of version 1 counts for its own question only', () => {
-  const hand_in =
+  const submitted =
     '{"hand_in":1,"exercise":"change","version":"1-197a1451b0b71e24","engine":"","tag":"Ann","seed":0,"answers":[{"verdict":"nothing found"}]}';
   const verdictFor = (question: string) =>
-    askExercise({ ask: 'judge', hand_in, own: [textOf({ question })] }).verdict;
+    askExercise({ ask: 'judge', submission: submitted, own: [textOf({ question })] }).verdict;
   expect([verdictFor('skip-term'), verdictFor('own-terms')]).toEqual(['solved', 'other-version']);
 });

@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::exercise::assigned::{AssignmentSecrets, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
-use crate::exercise::verdict::{HandInVerdict, PartJudged};
+use crate::exercise::verdict::{PartJudged, SubmissionVerdict};
 use crate::json::{Json, JsonCursor, to_json};
 
 use super::keys::{AnswerKey, AnswerKeys};
@@ -95,11 +95,11 @@ impl Questions {
         for question in self.list.iter().filter(|question| question.kind != TeacherQuestionKind::Written) {
             let Some(keys) = &keys else {
                 let message = "its answer keys need the assignment's salt, which is missing or different";
-                return Err(Stop(HandInVerdict::WrongSeed, message.into()));
+                return Err(Stop(SubmissionVerdict::WrongSeed, message.into()));
             };
             if keys.key_for(question).is_none() {
                 let message = format!("the exercise has no answer key for “{}”", question.says);
-                return Err(Stop(HandInVerdict::UnknownExercise, message));
+                return Err(Stop(SubmissionVerdict::UnknownExercise, message));
             }
         }
         Ok(keys.unwrap_or_default())
@@ -140,7 +140,7 @@ impl Questions {
         let Some(nth) = self.list.iter().position(is_meant) else { return Ok(None) };
 
         let answers = answers::read(self, JsonCursor::root(submission, "hand-in"))
-            .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
+            .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let keys = self.keys_for_grading(exercise, secrets)?;
         let question = &self.list[nth];
         Ok(Some(question.grade(answers[nth].trim(), keys.key_for(question), false)))

@@ -113,7 +113,7 @@ pub fn refuse_actions(
 
 /// The text of a submission file.
 #[wasm_bindgen]
-pub fn write_hand_in(
+pub fn write_submission(
     whom: &Ts<ForWhom>,
     #[wasm_bindgen(unchecked_param_type = "Done")] done: &JsValue,
 ) -> Result<String, JsValue> {
@@ -122,7 +122,7 @@ pub fn write_hand_in(
 
 /// Runs a submission again and judges it.
 #[wasm_bindgen]
-pub fn judge_hand_in(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Judgement>, JsValue> {
+pub fn judge_submission(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Judgement>, JsValue> {
     shown(&page::judged(&object(to_judge, page::ROOT)?).map_err(refusal)?)
 }
 

@@ -55,7 +55,7 @@ test('the submission has the checked answer and the latest code, under the name 
   const files = unzipSync(await readFile(zip));
   const textOf = (name: string): string => new TextDecoder().decode(files[name]);
   expect(Object.keys(files)).toEqual(['shrink-it.json', 'any-log.json', 'write-vote.json', RECORD_FILE]);
-  expect(askExercise({ ask: 'judge', hand_in: textOf('shrink-it.json') })).toMatchObject({
+  expect(askExercise({ ask: 'judge', submission: textOf('shrink-it.json') })).toMatchObject({
     tag: 'Ada',
     verdict: 'unsolved',
   });

@@ -10,7 +10,7 @@ export type {
   ExerciseSummary,
   ForWhom,
   GradedItem,
-  HandInVerdict,
+  SubmissionVerdict,
   Judgement,
   OpenExercise,
   Readiness,

@@ -118,7 +118,7 @@ async function explanationsOf(
 /** In a prediction and a bug hunt, each student has another right answer. Empty for other kinds. */
 async function ownAnswersOf(
   { kind, studentName, exercise: id, parts }: Result,
-  hand_in: string,
+  submission: string,
   sources: Sources,
 ): Promise<string[]> {
   if ((kind !== 'predict' && kind !== 'bug') || parts.length === 0) return [];
@@ -128,7 +128,7 @@ async function ownAnswersOf(
   if (kind === 'predict') {
     // With the key instead of the salt, the grader reveals the answers, as it does on the student's page.
     const judged = answerOf(
-      await inquire(sources.core, { ask: 'judge', hand_in, key, own: text ? [text] : [] }),
+      await inquire(sources.core, { ask: 'judge', submission, key, own: text ? [text] : [] }),
     );
     return judged.parts.flatMap(({ says, measured }) => (measured ? `${says} ${measured}` : []));
   }

@@ -13,7 +13,7 @@ export const HUNT_SCORES = { nothing: 0, breaksAnyRaft: 0.25, showsBug: 0.5, nam
 
 export function judgeAnswer({ exercise, key = '' }: Answerable, text: string): Promise<Judgement | null> {
   const own = exercise.startsWith('{') ? [exercise] : [];
-  return examine({ ask: 'judge', hand_in: text, key, own });
+  return examine({ ask: 'judge', submission: text, key, own });
 }
 
 /** Null if the grader would reject the file. */

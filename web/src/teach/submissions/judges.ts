@@ -57,26 +57,26 @@ async function resultOf(
   { name, text }: Submission,
   { salts, own, earlier = [], linked, cancel }: Judging,
 ): Promise<Result> {
-  const hand_in = await text();
-  if (typeof hand_in !== 'string') return unread(name, hand_in);
-  if (isCode(hand_in)) {
+  const submission = await text();
+  if (typeof submission !== 'string') return unread(name, submission);
+  if (isCode(submission)) {
     const { judgeOnPage } = await debuggerPart('codeJudge');
     return {
       file: name,
-      ...(await judgeOnPage(hand_in, { salt: salts[0], own, cancel })),
-      ...identifiersOf(hand_in),
+      ...(await judgeOnPage(submission, { salt: salts[0], own, cancel })),
+      ...identifiersOf(submission),
     };
   }
 
-  const byLink = linked?.get(exerciseNamedIn(hand_in));
+  const byLink = linked?.get(exerciseNamedIn(submission));
   const tasks = byLink ? { own: [byLink] } : { own: withoutSteps(own), earlier };
   const reply = await judgedWithAny(
     byLink ? [''] : salts,
-    (salt) => judge.ask<'judge'>({ ask: 'judge', hand_in, salt, ...tasks }),
+    (salt) => judge.ask<'judge'>({ ask: 'judge', submission, salt, ...tasks }),
     (one) => 'answer' in one && one.answer.verdict === 'wrong-seed',
   );
   return 'answer' in reply
-    ? { file: name, ...reply.answer, ...identifiersOf(hand_in) }
+    ? { file: name, ...reply.answer, ...identifiersOf(submission) }
     : unjudged(name, `${reply.refused.place}: ${reply.refused.message}`);
 }
 

@@ -298,8 +298,8 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
 
       latest = (await tab.save())!;
       for (const zip of [first, latest]) {
-        const results = textsIn(zip).map((hand_in, nth) => ({
-          ...askExercise({ ask: 'judge', hand_in, salt: SALT, own: [text] }),
+        const results = textsIn(zip).map((submission, nth) => ({
+          ...askExercise({ ask: 'judge', submission, salt: SALT, own: [text] }),
           file: `${nth}.json`,
         }));
         const [row] = classTableOf(rowsOf(results), { set: [id], titles: new Map(), points }).students;

@@ -212,7 +212,7 @@ describe('a solution that was never checked', () => {
     stop();
 
     const [text] = textsIn((await tab.save())!);
-    expect(askExercise({ ask: 'judge', hand_in: text! }).verdict).toBe('solved');
+    expect(askExercise({ ask: 'judge', submission: text! }).verdict).toBe('solved');
     expect(tab.label('shrink-it')).toBe('Solved');
   });
 

@@ -76,7 +76,7 @@ describe('a page', () => {
       actions: solution,
       until_ms: 2500,
     });
-    const judged = (hand_in: string) => ask({ ask: 'judge', hand_in });
+    const judged = (submission: string) => ask({ ask: 'judge', submission });
     expect(judged(text)).toMatchObject({
       verdict: 'solved',
       reason: '',

@@ -32,7 +32,7 @@ const nameOf = ([id, studentName]: Pinned): string => `${id} of ${studentName}`;
 function graded(exercise: string, studentName: string, answers: (core.ReplicaAnswer | null)[]) {
   return askExercise({
     ask: 'judge',
-    hand_in: askExercise({ ask: 'submission', exercise, studentName, answers }),
+    submission: askExercise({ ask: 'submission', exercise, studentName, answers }),
   });
 }
 

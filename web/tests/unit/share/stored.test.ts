@@ -171,8 +171,8 @@ describe('an assignment', () => {
 });
 
 describe('a submission', () => {
-  const judge = (hand_in: string, salt = '', own: string[] = []) =>
-    askExercise({ ask: 'judge', hand_in, salt, own });
+  const judge = (submission: string, salt = '', own: string[] = []) =>
+    askExercise({ ask: 'judge', submission, salt, own });
 
   test.each(readdirSync(new URL('submissions/', folder)))('%s is solved', (name) => {
     expect(judge(stored(`submissions/${name}`)).verdict).toBe('solved');
@@ -187,9 +187,10 @@ describe('a submission', () => {
 
   test('for a question that was replaced is graded by the earlier key', () => {
     const assignment = good(readAssignmentFile(stored('edited-1.6.course.json')));
-    const hand_in = stored('answer-before-edit-1.6.json');
+    const submission = stored('answer-before-edit-1.6.json');
     const verdictWith = (earlier: string[]) =>
-      askExercise({ ask: 'judge', hand_in, salt: 'between us', own: ownTexts(assignment), earlier }).verdict;
+      askExercise({ ask: 'judge', submission, salt: 'between us', own: ownTexts(assignment), earlier })
+        .verdict;
 
     expect(verdictWith(assignment.earlier!)).toBe('solved');
     expect(verdictWith([])).toBe('other-version');

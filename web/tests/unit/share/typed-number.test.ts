@@ -23,8 +23,8 @@ const QUESTION = {
 
 function expectCoreToRead(text: string, value: number | null): void {
   const exercise = sealed(QUESTION, SALT, { asks: [{ id: 'when', value: value ?? 0 }] });
-  const hand_in = submission({ when: text }, { exercise, run: {} });
-  const [item] = askExercise({ ask: 'judge', hand_in, salt: SALT, own: [exercise] }).items!;
+  const submitted = submission({ when: text }, { exercise, run: {} });
+  const [item] = askExercise({ ask: 'judge', submission: submitted, salt: SALT, own: [exercise] }).items!;
 
   if (value === null) expect(item!.not_a_number ?? item!.answer === '', text).toBe(true);
   else expect(item!.share, text).toBe(1);
@@ -91,14 +91,14 @@ test.each(seeds(2))('an answer is graded as the number that its field shows (see
 test('a prediction takes any spelling of its number', () => {
   const partFor = (answer: string) => {
     const answers = [{ question: 'term', answer }];
-    const hand_in = askExercise({
+    const submitted = askExercise({
       ask: 'submission',
       exercise: 'who-wins',
       studentName: 'ada',
       draw: '1',
       answers,
     });
-    return askExercise({ ask: 'judge', hand_in, key: '' }).parts[1]!;
+    return askExercise({ ask: 'judge', submission: submitted, key: '' }).parts[1]!;
   };
   const term = Number(/\d+/.exec(partFor('').measured!)![0]);
 

@@ -1,5 +1,5 @@
 /** The score of a task with a teacher's own questions. Each question, and the goal, is an item with its own points. */
-import type { GradedItem, HandInVerdict } from '../../../engine/protocol/exercise-protocol';
+import type { GradedItem, SubmissionVerdict } from '../../../engine/protocol/exercise-protocol';
 
 export interface Item extends GradedItem {
   /** The teacher's comment. */
@@ -15,7 +15,7 @@ export interface Item extends GradedItem {
 }
 
 interface Scored {
-  verdict: HandInVerdict | 'unjudged';
+  verdict: SubmissionVerdict | 'unjudged';
   reason: string;
   score: number;
   items?: Item[];

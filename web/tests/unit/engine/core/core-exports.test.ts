@@ -49,12 +49,14 @@ test('a wrong argument is refused with its place', () => {
 });
 
 test('a damaged submission is unreadable, and the reason names the place', () => {
-  const submission = core.write_hand_in(
+  const submission = core.write_submission(
     { exercise: 'two-leaders', studentName: 'Ada' },
     { actions: [], until_ms: 10 },
   );
   const judged = (change: object) =>
-    core.judge_hand_in({ hand_in: JSON.stringify({ ...(JSON.parse(submission) as object), ...change }) });
+    core.judge_submission({
+      submission: JSON.stringify({ ...(JSON.parse(submission) as object), ...change }),
+    });
   expect(judged({ added_later: 1 }).verdict).toBe('unsolved');
   expect(judged({ claim: [true, 5] })).toMatchObject({
     verdict: 'unreadable',

@@ -149,12 +149,12 @@ test('neither a reason nor the order of the questions changes a grade', () => {
   expect(withReasons).not.toContain('§5.4.1');
   expect(askExercise({ ask: 'unseal', exercise: withReasons, salts: [SALT] })).toEqual(keys);
 
-  function graded(hand_in: string, exercise: string) {
+  function graded(submission: string, exercise: string) {
     const {
       verdict,
       score,
       items = [],
-    } = askExercise({ ask: 'judge', hand_in, salt: SALT, own: [exercise] });
+    } = askExercise({ ask: 'judge', submission, salt: SALT, own: [exercise] });
     return { verdict, score, shares: Object.fromEntries(items.map(({ id, share }) => [id, share])) };
   }
 

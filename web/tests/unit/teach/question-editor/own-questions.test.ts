@@ -12,8 +12,8 @@ beforeAll(async () => void (await realCore())());
 const NO_GOAL = { goal: undefined, allowed: undefined, budget: undefined };
 const NO_RUN = { ...NO_GOAL, scenario: undefined, start_ms: undefined };
 
-const graded = (hand_in: string, exercise = sealed(), salt = SALT) =>
-  askExercise({ ask: 'judge', hand_in, salt, own: [exercise] });
+const graded = (submitted: string, exercise = sealed(), salt = SALT) =>
+  askExercise({ ask: 'judge', submission: submitted, salt, own: [exercise] });
 
 const unsealed = (exercise: string, ...salts: string[]) => askExercise({ ask: 'unseal', exercise, salts });
 
@@ -136,9 +136,9 @@ describe('keys', () => {
     for (const key of [askExercise({ ask: 'key', salt: SALT }), '']) {
       const [one, other] = [KEYS, OTHER_KEYS].map((keys) => {
         const exercise = sealed({}, SALT, keys);
-        const hand_in = submission(RIGHT, { exercise });
-        const judged = askExercise({ ask: 'judge', hand_in, key, own: [exercise] });
-        return [askExercise({ ask: 'open', exercise, key }), hand_in, judged];
+        const submitted = submission(RIGHT, { exercise });
+        const judged = askExercise({ ask: 'judge', submission: submitted, key, own: [exercise] });
+        return [askExercise({ ask: 'open', exercise, key }), submitted, judged];
       });
       expect(one).toEqual(other);
     }
@@ -147,7 +147,7 @@ describe('keys', () => {
   test('a practice link checks answers', () => {
     const exercise = sealed({}, '');
     expect(askExercise({ ask: 'open', exercise }).questions?.isPractice).toBe(true);
-    expect(askExercise({ ask: 'judge', hand_in: submission(RIGHT), key: '', own: [exercise] }).score).toBe(
+    expect(askExercise({ ask: 'judge', submission: submission(RIGHT), key: '', own: [exercise] }).score).toBe(
       0.6,
     );
   });

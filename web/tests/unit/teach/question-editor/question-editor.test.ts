@@ -79,8 +79,8 @@ async function readyText(): Promise<string> {
 }
 
 function pointsFor(exercise: string, work: Done): number {
-  const hand_in = askExercise({ ask: 'submission', exercise, studentName: 'ada', ...work });
-  const { items = [] } = askExercise({ ask: 'judge', hand_in, own: [exercise] });
+  const submission = askExercise({ ask: 'submission', exercise, studentName: 'ada', ...work });
+  const { items = [] } = askExercise({ ask: 'judge', submission, own: [exercise] });
   return items.reduce((sum, { points, share = 0 }) => sum + points * share, 0);
 }
 

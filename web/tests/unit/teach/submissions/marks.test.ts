@@ -21,9 +21,9 @@ beforeAll(async () => void (await realCore())());
 
 const ANSWERS = { ...RIGHT, why: 'Its log is behind.' };
 
-const graded = (hand_in = submission(ANSWERS), exercise = sealed()): Result => ({
+const graded = (submitted = submission(ANSWERS), exercise = sealed()): Result => ({
   file: 'ana.json',
-  ...askExercise({ ask: 'judge', hand_in, salt: SALT, own: [exercise] }),
+  ...askExercise({ ask: 'judge', submission: submitted, salt: SALT, own: [exercise] }),
 });
 
 const markFor = (result: Result, share: number | null, at = 1): Mark & AnswerId => ({

@@ -120,17 +120,17 @@ function fakeJudges() {
     counts.spawned += 1;
     const judge = {
       isOpen: true,
-      ask: async ({ hand_in }: { hand_in: string }): Promise<ExerciseReply<'judge'>> => {
+      ask: async ({ submission }: { submission: string }): Promise<ExerciseReply<'judge'>> => {
         if (!judge.isOpen) throw new Error('it is closed');
         counts.max = Math.max(counts.max, ++counts.now);
         await Promise.resolve();
-        if (hand_in === 'hang') return new Promise(() => undefined);
+        if (submission === 'hang') return new Promise(() => undefined);
         counts.now -= 1;
-        if (hand_in === 'die') {
+        if (submission === 'die') {
           judge.close();
           throw new Error('out of memory');
         }
-        return { answer: result('', { studentName: hand_in }) as Judgement };
+        return { answer: result('', { studentName: submission }) as Judgement };
       },
       close() {
         counts.ended += Number(judge.isOpen);
