@@ -5,7 +5,7 @@
 
 use playground_programs::engine::action::{TimedAction, get, put};
 use playground_programs::protocols::AnyProtocol;
-use playground_programs::protocols::cs3700::Course;
+use playground_programs::protocols::cs3700::Cs3700;
 use playground_programs::schedules::schedule::Schedule;
 use playground_programs::schedules::trial::Purpose;
 use playground_programs::search::candidate::Candidate;
@@ -163,7 +163,7 @@ impl Script<'_> {
         let is_among_ours = self.step.is_among_ours();
         let checks = if is_among_ours { self.step.checks(&[]) } else { Vec::new() };
         let candidate = Candidate {
-            protocol: AnyProtocol::Cs3700(Course::of_schedule(is_among_ours, &checks)),
+            protocol: AnyProtocol::Cs3700(Cs3700::of_schedule(is_among_ours, &checks)),
             schedule: Schedule::new(self.seed, REPLICAS, self.actions.clone()),
         };
 

@@ -27,7 +27,7 @@ pub use bridge::packed::micros;
 pub use bridge::rest::load_rest;
 pub use bridge::start::start;
 pub use cs3700::exam::Exam;
-pub use cs3700::grading::{course_scenario, grade_test};
+pub use cs3700::grading::{cs3700_scenario, grade_test};
 pub use panels::linearizability::check_linearizable;
 pub use run::replica::Replica;
 pub use run::simulation::Simulation;

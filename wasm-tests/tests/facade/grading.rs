@@ -1,7 +1,7 @@
 //! The CS 3700 tests are judged without a page, and their runs are scenarios.
 
 use raft_playground::cs3700::{Profile, TestFile, grade};
-use raft_playground::wasm::{course_scenario, grade_test};
+use raft_playground::wasm::{cs3700_scenario, grade_test};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -46,7 +46,7 @@ fn a_report_is_that_of_the_same_core() {
 
 #[wasm_bindgen_test]
 fn a_judged_run_opens_in_the_simulation() {
-    let text = course_scenario(TEST, 3.0, None).expect("it is a scenario");
+    let text = cs3700_scenario(TEST, 3.0, None).expect("it is a scenario");
     let mut page = Page::open(&text, JsValue::UNDEFINED).expect("it opens");
     page.run_until(37_000_000.0);
     let counts = get(&report(None), "counts");
@@ -74,6 +74,6 @@ fn errors_in_test_seed_or_profile_name_their_place() {
     ] {
         let Err(thrown) = grade_test(text, seed, Some(profile.into())) else { panic!("{place} is taken") };
         assert_eq!(get(&thrown, "place"), place);
-        assert!(course_scenario(text, seed, Some(profile.into())).is_err());
+        assert!(cs3700_scenario(text, seed, Some(profile.into())).is_err());
     }
 }

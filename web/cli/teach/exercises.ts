@@ -1,6 +1,6 @@
 /** Reads the exercise and assignment files that `--exercise` names. */
 import { isBadInput } from '../../src/engine/core/core';
-import { check_task, course_key } from '../../src/engine/pkg/raft_playground.js';
+import { check_task, assignment_key } from '../../src/engine/pkg/raft_playground.js';
 import {
   ASSIGNMENT_LIMITS,
   idsOfTasks,
@@ -120,7 +120,7 @@ async function spellingIn(
 ): Promise<string | undefined> {
   if (key === undefined) return undefined;
   await loadCore();
-  const spelling = await spellingFor(key, salt, (one) => course_key({ salt: one }));
+  const spelling = await spellingFor(key, salt, (one) => assignment_key({ salt: one }));
   if (spelling !== undefined) return spelling;
   const wrong =
     salt === ''

@@ -2,7 +2,7 @@
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coreCalls } from '../../src/engine/jobs/core-calls';
-import { course_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
+import { assignment_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
 import { wordsOf } from '../../src/grading/class/names/names';
 import type { ClassTable } from '../../src/grading/class/class-table/class-table';
 import { feedbackNameOf, feedbackWriter, getsFeedback } from '../../src/grading/feedback/feedback';
@@ -69,7 +69,7 @@ export async function titlesForStudents(
 
 async function sourcesOf({ own, earlier, salts, showsAnswers, texts }: Graded): Promise<Sources> {
   await loadCore();
-  const key = course_key({ salt: salts[0] });
+  const key = assignment_key({ salt: salts[0] });
   return {
     core: coreInThisThread,
     showsAnswers,

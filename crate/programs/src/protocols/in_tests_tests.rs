@@ -10,7 +10,7 @@ use crate::schedules::schedule::Schedule;
 use crate::schedules::trigger::{Faults, Likelihood};
 use crate::sim::{self, SettingsChange};
 
-use super::cs3700::Course;
+use super::cs3700::Cs3700;
 use super::kv::Kv;
 use super::mit::Lab;
 use super::rawnode::RawNode;
@@ -59,7 +59,7 @@ fn differences_depend_on_what_each_course_does() {
         ),
     ] {
         for (protocol, expected) in
-            [(&Lab::default() as &dyn Protocol, in_lab), (&Course::default(), in_cs3700)]
+            [(&Lab::default() as &dyn Protocol, in_lab), (&Cs3700::default(), in_cs3700)]
         {
             let InTests { differences, reproduced, .. } = in_tests_of(protocol, &[Kind::BusyLoop], &actions);
             assert_eq!(
@@ -82,7 +82,7 @@ fn a_test_shows_the_consequence_and_not_the_rule() {
     );
     assert!(in_lab.text.ends_with("We reproduced it on a network like theirs."));
     // The course's grader never compares leaders.
-    let in_cs3700 = in_tests_of(&Course::default(), &both, &[]);
+    let in_cs3700 = in_tests_of(&Cs3700::default(), &both, &[]);
     assert_eq!(
         (in_cs3700.noticed, in_cs3700.messages),
         (false, vec![">0 incorrect responses to get()".into()])
@@ -107,7 +107,7 @@ fn only_the_faults_before_a_bug_count_and_each_course_has_its_own() {
         (&Lab::default() as &dyn Protocol, like_lab),
         (&Kv::default(), like_lab),
         (&tinykv, like_lab),
-        (&Course::default(), [NoFault, TestFaults, OtherFaults, OtherFaults, OtherFaults]),
+        (&Cs3700::default(), [NoFault, TestFaults, OtherFaults, OtherFaults, OtherFaults]),
         (&RawNode::default(), [NoFault, OtherFaults, OtherFaults, OtherFaults, OtherFaults]),
     ] {
         assert_eq!([0, 1, 2, 3, 4].map(|at| until(at, protocol).likelihood), expected);

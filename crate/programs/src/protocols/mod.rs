@@ -49,7 +49,7 @@ macro_rules! protocols {
 
 protocols! {
     #[serde(rename = "course")]
-    Cs3700(cs3700::Course),
+    Cs3700(cs3700::Cs3700),
     Lab(mit::Lab),
     Kv(kv::Kv),
     RawNode(rawnode::RawNode),

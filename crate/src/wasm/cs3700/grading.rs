@@ -24,7 +24,7 @@ pub fn grade_test(text: &str, seed: f64, profile: Option<String>) -> Result<Ts<G
 /// # Errors
 /// A `BadInput`: what is wrong with the text, the seed or the profile, and where.
 #[wasm_bindgen]
-pub fn course_scenario(text: &str, seed: f64, profile: Option<String>) -> Result<String, JsValue> {
+pub fn cs3700_scenario(text: &str, seed: f64, profile: Option<String>) -> Result<String, JsValue> {
     let (test, seed, profile) = read(text, seed, profile)?;
     Ok(scenario_of(&test, Some(seed), &profile).write())
 }

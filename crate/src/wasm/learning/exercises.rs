@@ -128,7 +128,7 @@ pub fn judge_submission(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Ju
 
 /// The key of an assignment: 64 hexadecimal digits.
 #[wasm_bindgen]
-pub fn course_key(salted: &Ts<Salted>) -> Result<String, JsValue> {
+pub fn assignment_key(salted: &Ts<Salted>) -> Result<String, JsValue> {
     Ok(object(salted, page::ROOT)?.assignment_key())
 }
 

@@ -12,7 +12,7 @@ const answers: { [A in keyof ExerciseQuestions]: (question: ExerciseQuestions[A]
   permit: (question) => core.refuse_actions(question, question.actions) ?? null,
   submission: (question) => core.write_submission(question, question),
   judge: core.judge_submission,
-  key: core.course_key,
+  key: core.assignment_key,
   hidden_seed: core.hidden_seed,
   complete: core.complete_draft,
   seal: core.seal_keys,

@@ -1,4 +1,4 @@
-import { course_scenario, grade_test, type GradeReport } from '../pkg/raft_playground.js';
+import { cs3700_scenario, grade_test, type GradeReport } from '../pkg/raft_playground.js';
 
 export type { GradeReport };
 
@@ -17,4 +17,4 @@ export const gradeTest = (text: string, seed: number, profile: Profile = 'course
 
 /** The run that `gradeTest` judges, as the text of a scenario for the stage. Throws a BadInput. */
 export const cs3700Scenario = (text: string, seed: number, profile: Profile = 'course'): string =>
-  course_scenario(text, seed, profile);
+  cs3700_scenario(text, seed, profile);

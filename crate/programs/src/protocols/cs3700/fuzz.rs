@@ -13,7 +13,7 @@ use super::adapter::Cs3700Adapter;
 use super::ending::finding_of_schedule;
 use super::layout::Layout;
 use super::schedules::drawn;
-use super::settings::Course;
+use super::settings::Cs3700;
 
 const TYPES: [&str; 12] = [
     "hello",
@@ -113,7 +113,7 @@ impl Bytes<'_> {
 /// # Panics
 /// Only if the run does.
 pub fn program(mut bytes: Bytes<'_>) {
-    let cs3700 = Course::of_schedule(bytes.below(2) == 0, &Check::ALL);
+    let cs3700 = Cs3700::of_schedule(bytes.below(2) == 0, &Check::ALL);
     let schedule = drawn(bytes.below(256) as u64, cs3700.among_ours, &FaultKind::ALL);
     // Findings end neither a probe nor a baseline run, so the run also goes through the states that follow them.
     let mut plan = schedule.plan(if bytes.below(4) == 0 { Purpose::Baseline } else { Purpose::Probe });

@@ -17,7 +17,7 @@ use crate::schedules::trial::{Purpose, Trial, TrialPlan};
 
 use super::adapter::Cs3700Adapter;
 use super::ending::finding_of_schedule;
-use super::settings::Course;
+use super::settings::Cs3700;
 use super::step_scripts::of_step;
 
 /// The judge adds one hidden schedule for this many that the student's own check runs.
@@ -99,11 +99,11 @@ impl Judge {
     }
 
     /// The run whose transcript the judge needs next; none once it has decided.
-    pub fn job(&self) -> Option<(Course, TrialPlan)> {
+    pub fn job(&self) -> Option<(Cs3700, TrialPlan)> {
         let JudgePlan { checks, faults, hidden_seed, aim, .. } = &self.plan;
         let schedule = |seed: u64| {
             (
-                Course::of_schedule(true, checks),
+                Cs3700::of_schedule(true, checks),
                 of_step(seed, true, checks, faults, *aim).plan(Purpose::Submission),
             )
         };
@@ -166,9 +166,9 @@ impl Judge {
     }
 }
 
-pub(super) fn job_of_test(text: &str, seed: u64) -> (Course, TrialPlan) {
+pub(super) fn job_of_test(text: &str, seed: u64) -> (Cs3700, TrialPlan) {
     let setup = RunSetup { test: text.into(), seed, ..RunSetup::default() };
-    (Course::default(), TrialPlan { setup, purpose: Purpose::Submission, ..TrialPlan::default() })
+    (Cs3700::default(), TrialPlan { setup, purpose: Purpose::Submission, ..TrialPlan::default() })
 }
 
 /// Runs the cluster around a program's steps. None if they end before the run does.

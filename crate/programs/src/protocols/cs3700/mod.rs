@@ -47,4 +47,4 @@ pub mod verdict;
 mod vote_lines;
 
 pub use layout::baseline_of_figure_2;
-pub use settings::Course;
+pub use settings::Cs3700;

@@ -11,7 +11,7 @@ use crate::rules::conformance::Check;
 use crate::scenario::Revision;
 use crate::standalone::StandaloneReplica;
 
-use super::Course;
+use super::Cs3700;
 use super::adapter::{FIRST, ms};
 
 /// Election timeouts in schedules, which take turns by the seed: slow, so that the program leads; quick and close
@@ -34,7 +34,7 @@ pub struct Ours {
 }
 
 impl Ours {
-    pub fn new(names: &Names, replica: NodeId, seed: u64, cs3700: &Course) -> Self {
+    pub fn new(names: &Names, replica: NodeId, seed: u64, cs3700: &Cs3700) -> Self {
         let schedule = cs3700.checks.as_ref().map(|_| seed);
         let checks = cs3700.checks.as_deref().unwrap_or_default();
 

@@ -49,7 +49,7 @@ const DEADLINE_WITH_RULES: Micros = Micros(10_000_000);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
-pub struct Course {
+pub struct Cs3700 {
     /// Whether only the first replica runs the program, among ours.
     pub among_ours: bool,
     /// Makes the run a schedule, which CS 3700 does not judge. Among ours, the first replica has to pass these checks.
@@ -66,7 +66,7 @@ pub struct Course {
     pub is_brief: bool,
 }
 
-impl Course {
+impl Cs3700 {
     pub fn of_schedule(among_ours: bool, checks: &[Check]) -> Self {
         Self { among_ours, checks: Some(checks.to_vec()), ..Self::default() }
     }
@@ -127,7 +127,7 @@ impl Course {
     }
 }
 
-impl Protocol for Course {
+impl Protocol for Cs3700 {
     fn wording(&self, replicas: u8) -> Result<Wording, BadInput> {
         Ok(Wording {
             names: Cs3700Adapter::new(&empty_test(replicas), 1)?.names,

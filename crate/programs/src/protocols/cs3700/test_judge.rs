@@ -13,7 +13,7 @@ use crate::schedules::trial::{Trial, TrialPlan};
 
 use super::adapter::Cs3700Adapter;
 use super::judge::{JudgeTest, TAMPERED, job_of_test, replay, text_of};
-use super::settings::Course;
+use super::settings::Cs3700;
 
 /// A program that fails this many seeds in a row is not just unlucky.
 const MAX_SEEDS: usize = 5;
@@ -64,7 +64,7 @@ impl TestJudge {
     }
 
     /// The run whose transcript the judge needs next; none once it has decided.
-    pub fn job(&self) -> Option<(Course, TrialPlan)> {
+    pub fn job(&self) -> Option<(Cs3700, TrialPlan)> {
         let seed = self.test.seed + self.outcomes.len() as u64;
         self.judgement().is_none().then(|| job_of_test(&self.test.text, seed))
     }

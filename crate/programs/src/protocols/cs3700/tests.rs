@@ -20,15 +20,15 @@ use super::ending::finding_of_schedule;
 use super::judge::{CodeVerdict, Judge, JudgePlan};
 use super::ours::Ours;
 use super::schedules::drawn;
-use super::settings::Course;
+use super::settings::Cs3700;
 
 const CHECKS: [Check; 4] = [Check::Votes, Check::Heartbeats, Check::Entries, Check::Commits];
 
 /// Runs a job to its end, and returns the trial with its transcript.
-fn drive(cs3700: &Course, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) -> (Trial, Vec<Step>) {
+fn drive(cs3700: &Cs3700, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) -> (Trial, Vec<Step>) {
     let mut trial = cs3700.trial(plan).unwrap();
     let names = &trial.run.observer.names;
-    let of_schedule = Course::of_schedule(false, &[]);
+    let of_schedule = Cs3700::of_schedule(false, &[]);
     let mut processes: Vec<Ours> =
         names.all().iter().map(|id| Ours::new(names, id, 2, &of_schedule)).collect();
     let mut transcript = Vec::new();
@@ -56,7 +56,7 @@ fn replacing(right: &'static str, wrong: &'static str) -> impl Fn(&mut Step) {
     }
 }
 
-fn first_finding(cs3700: &Course, seeds: u64, tamper: impl Fn(&mut Step)) -> Option<FindingReport> {
+fn first_finding(cs3700: &Cs3700, seeds: u64, tamper: impl Fn(&mut Step)) -> Option<FindingReport> {
     let plan = |seed| drawn(seed, cs3700.among_ours, &FaultKind::ALL).plan(Purpose::Search);
     (1..=seeds).find_map(|seed| {
         drive(cs3700, plan(seed), &tamper).0.outcome().bugs.first().map(|bug| bug.finding.clone())
@@ -65,8 +65,8 @@ fn first_finding(cs3700: &Course, seeds: u64, tamper: impl Fn(&mut Step)) -> Opt
 
 #[test]
 fn a_correct_replica_is_not_accused() {
-    assert_eq!(first_finding(&Course::of_schedule(false, &[]), 3, |_| {}), None);
-    assert_eq!(first_finding(&Course::of_schedule(true, &CHECKS[..1]), 3, |_| {}), None);
+    assert_eq!(first_finding(&Cs3700::of_schedule(false, &[]), 3, |_| {}), None);
+    assert_eq!(first_finding(&Cs3700::of_schedule(true, &CHECKS[..1]), 3, |_| {}), None);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn the_conformance_check_names_the_first_departure_from_figure_2() {
         (r#""success":true"#, r#""success":false"#, Title::EntriesRefused),
         ("AppendEntriesResponse", "Response", Title::NoResponse),
     ] {
-        let finding = first_finding(&Course::of_schedule(true, &CHECKS), 5, replacing(right, wrong));
+        let finding = first_finding(&Cs3700::of_schedule(true, &CHECKS), 5, replacing(right, wrong));
         assert_eq!(finding.map(|finding| finding.name), Some(name), "{wrong}");
     }
 }
@@ -85,7 +85,7 @@ fn the_conformance_check_names_the_first_departure_from_figure_2() {
 #[test]
 fn a_finding_has_its_replica_and_its_time() {
     let plan = Schedule::new(1, 5, Vec::new()).plan(Purpose::Search);
-    let (trial, _) = drive(&Course::of_schedule(true, &[]), plan, |step| {
+    let (trial, _) = drive(&Cs3700::of_schedule(true, &[]), plan, |step| {
         step.output.push(Output::Exit(Failure::of("raises KeyError")));
     });
     let finding = finding_of_schedule(&trial.run).unwrap();
@@ -95,7 +95,7 @@ fn a_finding_has_its_replica_and_its_time() {
 
 fn run_after(action: &str) -> Result<Run, String> {
     let setup = RunSetup { test: empty_test(5), ..RunSetup::default() };
-    let mut run = Course::default().run(&setup, true).unwrap();
+    let mut run = Cs3700::default().run(&setup, true).unwrap();
     let action = Action::read(&Json::parse(action).unwrap(), &run.observer.names, false)
         .map_err(|bad| bad.to_string())?;
     run.act(&action).map(|()| run)
