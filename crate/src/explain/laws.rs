@@ -4,7 +4,7 @@
 //! `crate/tests/why/laws.rs` tests each one as a prediction.
 
 use crate::raft::{Event, Lateness, Micros, NodeId, ReadWay, Rule};
-use crate::scenario::Defence;
+use crate::scenario::Defense;
 use crate::sim::{Cluster, HostEvent, Incident, Record, RecordKind};
 
 /// The rules that keep committed entries safe. The others are about progress, reads and sessions.
@@ -271,7 +271,7 @@ const fn always(_: &Cluster) -> bool {
 /// Whether no member has come back without what it had stored. Staying down and rejoining by invitation are safe.
 pub(super) fn disks_are_intact(cluster: &Cluster) -> bool {
     cluster.incidents().iter().all(|incident| match incident.event {
-        HostEvent::Wiped => cluster.defenses().on(Defence::RefuseEmptyDisk),
+        HostEvent::Wiped => cluster.defenses().on(Defense::RefuseEmptyDisk),
         HostEvent::Rejoined(_) => true,
         event => !event.loses_entries(),
     })

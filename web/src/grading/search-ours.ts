@@ -62,7 +62,7 @@ interface Written extends Required<Omit<Tune, 'do'>> {
 /** Limits of scenario files. */
 const [MAX_CAPTIONS, LONGEST_CAPTION] = [50, 280];
 
-/** The rules and the defences that a scenario switches off. */
+/** The rules and the defenses that a scenario switches off. */
 export function rulesOff(scenario: string): string[] {
   const { rules_off = [], defences_off = [] } = JSON.parse(scenario) as Written;
   return [...rules_off, ...defences_off];
@@ -71,7 +71,7 @@ export function rulesOff(scenario: string): string[] {
 export const OWN_CLUSTERS =
   'The search chooses its own clusters, without your settings, regions, links and faults.';
 
-/** The search adds these only on request, or if their defence is off. */
+/** The search adds these only on request, or if their defense is off. */
 export const HOST_FAULTS: readonly HostFaultKind[] = [
   'pauses',
   'clocks',
@@ -141,7 +141,7 @@ export function linesOfScenario(found: FoundScenario): Line[] {
   );
 }
 
-/** Whether a found schedule still fails with the rules and defences of another scenario, and with its settings unless the search chose them. */
+/** Whether a found schedule still fails with the rules and defenses of another scenario, and with its settings unless the search chose them. */
 export async function stillFails(
   worker: SearchWorker,
   found: FoundScenario,

@@ -8,7 +8,7 @@ import { Select } from '../ui/select';
 import { copyLink } from '../panels/share/copy-link';
 import css from '../panels/page/workbench.css?inline';
 import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/run/export-run';
-import { defencesOff } from '../state/controls/defences';
+import { defensesOff } from '../state/controls/defenses';
 import { guard } from '../state/run/limits';
 import { ruleSentence } from '../engine/words/rule-sentences';
 import { actions, playback, scenarioText, settings } from '../state/run/run';
@@ -141,7 +141,7 @@ function Page() {
         />
       </div>
       <Start panel={panel} label="Find a bug" start={find}>
-        {off.length + defencesOff.value.length > 0 ? (
+        {off.length + defensesOff.value.length > 0 ? (
           <label>
             <input
               type="checkbox"
@@ -152,7 +152,7 @@ function Page() {
           </label>
         ) : null}
       </Start>
-      {off.length + defencesOff.value.length > 0 && !keepsCluster.value ? (
+      {off.length + defensesOff.value.length > 0 && !keepsCluster.value ? (
         <p class="quiet-text">{OWN_CLUSTERS}</p>
       ) : null}
       <Finding panel={panel} linesOf={linesOfScenario}>

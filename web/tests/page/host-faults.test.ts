@@ -50,7 +50,7 @@ test('a removed replica rejoins with an empty disk, and is added again', async (
   await label(she, 'S2').toContain('learner');
 });
 
-test('a defence that is switched off in the settings lets a wiped replica start', async ({ visit }) => {
+test('a defense that is switched off in the settings lets a wiped replica start', async ({ visit }) => {
   const she = await visit();
   const actions = [...ORDERLY.actions, { at_ms: 200, do: 'wipe', replica: 'S2' }];
   await she.standsAt(210, { ...ORDERLY, actions });

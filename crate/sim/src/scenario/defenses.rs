@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// One defense of a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum Defence {
+pub enum Defense {
     /// The node's clock runs on during a pause. Without this, time is counted in ticks, and a lease outlives a pause.
     ClockRunsInPause,
     /// The node reads a monotonic clock. Without this, it sees the jumps of the wall clock.
@@ -16,7 +16,7 @@ pub enum Defence {
     RefuseDamagedLog,
 }
 
-impl Defence {
+impl Defense {
     /// Every defense.
     pub const ALL: &[Self] =
         &[Self::ClockRunsInPause, Self::MonotonicClock, Self::RefuseEmptyDisk, Self::RefuseDamagedLog];
@@ -31,18 +31,18 @@ pub struct Defenses {
 impl Defenses {
     /// Whether `defense` is in force.
     #[must_use]
-    pub const fn on(self, defense: Defence) -> bool {
+    pub const fn on(self, defense: Defense) -> bool {
         self.off >> defense as u8 & 1 == 0
     }
 
     /// These defenses without `defense`.
     #[must_use]
-    pub const fn without(self, defense: Defence) -> Self {
+    pub const fn without(self, defense: Defense) -> Self {
         Self { off: self.off | 1 << defense as u8 }
     }
 
     /// The defenses that are switched off.
-    pub fn off(self) -> impl Iterator<Item = Defence> {
-        Defence::ALL.iter().copied().filter(move |&defense| !self.on(defense))
+    pub fn off(self) -> impl Iterator<Item = Defense> {
+        Defense::ALL.iter().copied().filter(move |&defense| !self.on(defense))
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::json::{millis, plain};
 use crate::raft::Micros;
-use crate::scenario::{Defence, Defenses, Rate};
+use crate::scenario::{Defense, Defenses, Rate};
 use crate::sim::cluster::incident::{HostEvent, Incident};
 use crate::sim::replica::fault_state::Damage;
 
@@ -15,7 +15,7 @@ impl Incident {
         let who = self.replica;
         match self.event {
             HostEvent::Paused => format!("{who} is paused"),
-            HostEvent::Resumed { after } if defenses.on(Defence::ClockRunsInPause) => {
+            HostEvent::Resumed { after } if defenses.on(Defense::ClockRunsInPause) => {
                 format!("{who} resumes after {} ms", millis(after))
             }
             HostEvent::Resumed { after } => {
@@ -25,7 +25,7 @@ impl Incident {
                 )
             }
             HostEvent::ClockRuns(rate) => format!("{who}'s clock {}", rate.text()),
-            HostEvent::ClockJumped(by) if defenses.on(Defence::MonotonicClock) => {
+            HostEvent::ClockJumped(by) if defenses.on(Defense::MonotonicClock) => {
                 format!("{who}'s wall clock jumps {}; its monotonic clock does not", jump(by))
             }
             HostEvent::ClockJumped(by) => {

@@ -2,7 +2,7 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Configuration, Event, Log, Micros, NodeId, NodeSet, Rule};
-use crate::scenario::{Defence, Rate};
+use crate::scenario::{Defense, Rate};
 use crate::sim::{HostEvent, Incident, Record, RecordKind, Replica};
 
 use super::case::Case;
@@ -88,9 +88,9 @@ impl<'a> Case<'a> {
         let (id, defenses) = (replica.id(), self.cluster.defenses());
         let drifts = |event| matches!(event, HostEvent::ClockRuns(_)) && replica.clock_rate() != Rate::RIGHT;
         let jumps =
-            |event| matches!(event, HostEvent::ClockJumped(_)) && !defenses.on(Defence::MonotonicClock);
+            |event| matches!(event, HostEvent::ClockJumped(_)) && !defenses.on(Defense::MonotonicClock);
         let stood =
-            |event| matches!(event, HostEvent::Resumed { .. }) && !defenses.on(Defence::ClockRunsInPause);
+            |event| matches!(event, HostEvent::Resumed { .. }) && !defenses.on(Defense::ClockRunsInPause);
         let kinds: [&dyn Fn(HostEvent) -> bool; 3] = [&drifts, &jumps, &stood];
         let found = kinds.iter().filter_map(|is| self.last_incident(id, |incident| is(incident.event)));
         found.map(|number| self.describe(number)).collect()

@@ -5,7 +5,7 @@ use crate::explain::evidence::case::Case;
 use crate::explain::evidence::incidents::{JOINING, REPLACE};
 use crate::explain::laws::Law;
 use crate::raft::{LogIndex, NodeId, NodeSet, ReadWay, Rule};
-use crate::scenario::Defence;
+use crate::scenario::Defense;
 use crate::sim::{HostEvent, Incident};
 
 /// What has happened to the hosts of the replicas that a question is about.
@@ -93,7 +93,7 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
         {
             return quote(Law::SafeWithoutClocks);
         }
-        HostEvent::Paused | HostEvent::Resumed { .. } if on(Defence::ClockRunsInPause) => &[
+        HostEvent::Paused | HostEvent::Resumed { .. } if on(Defense::ClockRunsInPause) => &[
             "The replica's clock keeps running during a pause, so the pause does not extend a lease (ClockRunsInPause).",
         ],
         HostEvent::Paused | HostEvent::Resumed { .. } => &[
@@ -106,16 +106,16 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
             ));
             return reasons;
         }
-        HostEvent::ClockJumped(_) if on(Defence::MonotonicClock) => {
+        HostEvent::ClockJumped(_) if on(Defense::MonotonicClock) => {
             &["Timers and leases use a monotonic clock, which never jumps (MonotonicClock)."]
         }
         HostEvent::ClockJumped(_) => &[
             "A jump back makes a leader's lease last longer. A jump ahead ends a follower's promise not to vote early (MonotonicClock is off).",
         ],
-        HostEvent::Wiped if !on(Defence::RefuseEmptyDisk) => {
+        HostEvent::Wiped if !on(Defense::RefuseEmptyDisk) => {
             &[forgets, forgets_vote, "It started anyway, because RefuseEmptyDisk is off."]
         }
-        HostEvent::Corrupted(_) | HostEvent::Truncated { .. } if !on(Defence::RefuseDamagedLog) => &[
+        HostEvent::Corrupted(_) | HostEvent::Truncated { .. } if !on(Defense::RefuseDamagedLog) => &[
             forgets,
             "It mistook the corruption for a torn write and continued, because RefuseDamagedLog is off.",
         ],

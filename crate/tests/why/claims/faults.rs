@@ -2,7 +2,7 @@
 
 use raft_playground::explain::Question;
 use raft_playground::raft::{Event, NodeId, ReadWay};
-use raft_playground::scenario::Defence;
+use raft_playground::scenario::Defense;
 use raft_playground::sim::HostEvent;
 use raft_playground::sim::{MessageOutcome, RecordKind};
 
@@ -102,17 +102,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(said.after(step, replica(record.subject)?).role.is_none())
     }),
     ("so the pause does not extend a lease", |said, _| {
-        Some(said.cluster.defenses().on(Defence::ClockRunsInPause))
+        Some(said.cluster.defenses().on(Defense::ClockRunsInPause))
     }),
     ("So a lease can outlive the pause", |said, _| {
-        Some(!said.cluster.defenses().on(Defence::ClockRunsInPause))
+        Some(!said.cluster.defenses().on(Defense::ClockRunsInPause))
     }),
     ("a monotonic clock, which never jumps", |said, _| {
-        Some(said.cluster.defenses().on(Defence::MonotonicClock))
+        Some(said.cluster.defenses().on(Defense::MonotonicClock))
     }),
-    ("because RefuseEmptyDisk is off", |said, _| Some(!said.cluster.defenses().on(Defence::RefuseEmptyDisk))),
+    ("because RefuseEmptyDisk is off", |said, _| Some(!said.cluster.defenses().on(Defense::RefuseEmptyDisk))),
     ("because RefuseDamagedLog is off", |said, _| {
-        Some(!said.cluster.defenses().on(Defence::RefuseDamagedLog))
+        Some(!said.cluster.defenses().on(Defense::RefuseDamagedLog))
     }),
     ("promise not to vote, a read can be stale", |said, _| {
         Some(said.cluster.replica_config().settings.reads == ReadWay::Lease)

@@ -65,8 +65,8 @@ test.each([
   expect(await call(args)).toEqual({ status: 2, stdout: '', stderr: `${said}\n` });
 });
 
-test('a search without a defence writes a small scenario that breaks, and names an unknown fault', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-defence-'));
+test('a search without a defense writes a small scenario that breaks, and names an unknown fault', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-defense-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const search = (...more: string[]) =>
     spawnSync(process.execPath, [CLI, 'search', ...more], { cwd: folder, encoding: 'utf8' });

@@ -1,7 +1,7 @@
 /** The label and the switch for each of these rules. */
 import { addStyles } from '../../add-styles';
 import { switchedOff, switchRule } from '../../panels/settings/switch-rule';
-import { DEFENCE_NAMES, DEFENCES } from '../../state/controls/defences';
+import { DEFENSE_NAMES, DEFENSES } from '../../state/controls/defenses';
 import { embedded } from '../../state/browser/storage';
 import { forbids } from '../../state/controls/offers';
 import { ruleSentence } from '../../engine/words/rule-sentences';
@@ -30,7 +30,7 @@ export function RuleSwitches({ names }: { names: readonly string[] }) {
 
 function RuleSwitch({ name }: { name: string }) {
   const isOn = !switchedOff.value.includes(name);
-  const defense = DEFENCE_NAMES.find((one) => one === name);
+  const defense = DEFENSE_NAMES.find((one) => one === name);
   const isFixed = forbids.value !== null;
   return (
     <button
@@ -43,7 +43,7 @@ function RuleSwitch({ name }: { name: string }) {
       <i aria-hidden="true" />
       <span>
         <b>{`${defense ? 'Defense' : 'Rule'} ${isOn ? 'on' : 'off'}:`}</b>{' '}
-        {defense ? DEFENCES[defense][isOn ? 'sentence' : 'whenOff'] : ruleSentence({ rule: name })}
+        {defense ? DEFENSES[defense][isOn ? 'sentence' : 'whenOff'] : ruleSentence({ rule: name })}
       </span>
     </button>
   );

@@ -18,7 +18,7 @@ import { count, plural } from '../../ui/format';
 import { title } from '../files/open-text';
 import { changedFrame } from '../../state/run/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
-import { DEFENCES, defencesOff } from '../../state/controls/defences';
+import { DEFENSES, defensesOff } from '../../state/controls/defenses';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 
 /** "3 of 5". In a joint configuration, for both the new and the old voters. */
@@ -45,7 +45,7 @@ export function Overview() {
     ? []
     : [
         ...run.rules.filter(({ on }) => !on).map(({ name }) => ruleSentence({ rule: name })),
-        ...defencesOff.value.map((name) => DEFENCES[name].sentence),
+        ...defensesOff.value.map((name) => DEFENSES[name].sentence),
       ];
   return (
     <>

@@ -100,7 +100,7 @@ export function withoutScript(text: string): string {
   return variation({ ...asObject(text), actions: [] });
 }
 
-/** Turns rules or defences off in a scenario. Returns null for a CS 3700 test, whose format has neither. */
+/** Turns rules or defenses off in a scenario. Returns null for a CS 3700 test, whose format has neither. */
 export function withRules(
   off: readonly string[],
   text: string | null,

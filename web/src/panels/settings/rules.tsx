@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { Settings } from '../../engine/protocol/protocol';
-import { DEFENCE_NAMES, DEFENCES, defencesOff } from '../../state/controls/defences';
+import { DEFENSE_NAMES, DEFENSES, defensesOff } from '../../state/controls/defenses';
 import { hidesRules } from '../../state/run/run';
 import { Switch } from '../../ui/fields';
 import { onDemand } from '../../ui/on-demand';
@@ -22,7 +22,7 @@ export function Rules({ run }: { run: Settings }) {
 function Switches({ run }: { run: Settings }) {
   const wrong = useSignal<string | null>(null);
   const off = run.rules.filter(({ on }) => !on).map(({ name }) => name);
-  const undefended = defencesOff.value;
+  const undefended = defensesOff.value;
 
   const begin = async (name: string, on: boolean): Promise<void> => {
     const why = await switchRule(name, on);
@@ -65,13 +65,13 @@ function Switches({ run }: { run: Settings }) {
           {undefended.length === 0 ? 'all on' : `${undefended.length} off`}
         </summary>
         <ul>
-          {DEFENCE_NAMES.map((name) => (
+          {DEFENSE_NAMES.map((name) => (
             <li key={name}>
               <Switch on={!undefended.includes(name)} set={(isOn) => void begin(name, isOn)}>
-                {DEFENCES[name].sentence}
+                {DEFENSES[name].sentence}
               </Switch>
               <p class="quiet-text">
-                {DEFENCES[name].without} <code>{name}</code>
+                {DEFENSES[name].without} <code>{name}</code>
               </p>
             </li>
           ))}

@@ -7,7 +7,7 @@ use crate::scenario::captions::{captions, predicate};
 use crate::scenario::limits::{self, ClusterSize, LATEST, MAX_PACKETS};
 use crate::scenario::settings::{Kind, ROWS, Row, of_section};
 use crate::scenario::{
-    ClusterAction, Defence, Defenses, GraderVersion, Revision, Scenario, Site, TimedAction, Workload,
+    ClusterAction, Defense, Defenses, GraderVersion, Revision, Scenario, Site, TimedAction, Workload,
     layout_keys, read_action,
 };
 
@@ -134,7 +134,7 @@ pub(super) fn is_from_our_writer(json: &Json) -> bool {
 
 /// All defenses except the named ones.
 fn defenses(off: JsonCursor<'_>) -> Result<Defenses, BadInput> {
-    off.items()?.try_fold(Defenses::default(), |all, cursor| Ok(all.without(cursor.derived::<Defence>()?)))
+    off.items()?.try_fold(Defenses::default(), |all, cursor| Ok(all.without(cursor.derived::<Defense>()?)))
 }
 
 /// Reads the texts, the members and the settings.

@@ -4,7 +4,7 @@
 use crate::json::{Json, plain, to_json};
 use crate::kv::Op;
 use crate::scenario::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
-use crate::scenario::{Defence, Scenario};
+use crate::scenario::{Defense, Scenario};
 
 use super::actions::{DEFINITIONS, schema_of_actions, table_of_actions};
 use super::manual_tables::{hold, table, with_table};
@@ -370,7 +370,7 @@ fn the_reference_lists_every_setting() {
 
 #[test]
 fn the_reference_names_every_defense() {
-    for defense in Defence::ALL {
+    for defense in Defense::ALL {
         assert!(REFERENCE.contains(&format!("`{defense:?}`")), "{defense:?}");
     }
 }

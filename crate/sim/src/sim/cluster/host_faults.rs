@@ -2,7 +2,7 @@
 
 use crate::raft::{HardState, Invitation, Log, LogIndex, Micros, Node, NodeId};
 use crate::scenario::Action;
-use crate::scenario::{Address, Defence, Defenses, HostFault, Rate, write_action};
+use crate::scenario::{Address, Defense, Defenses, HostFault, Rate, write_action};
 use crate::sim::replica::Replica;
 use crate::sim::replica::disk::Disk;
 use crate::sim::replica::fault_state::{Backup, Damage};
@@ -62,7 +62,7 @@ impl Cluster {
 
         let fault_state = replica.fault_state_mut();
         fault_state.pause = Some(self.incidents.len());
-        if !self.defenses.on(Defence::ClockRunsInPause) {
+        if !self.defenses.on(Defense::ClockRunsInPause) {
             fault_state.clock.stop(self.now);
         }
 
@@ -111,7 +111,7 @@ impl Cluster {
 
         // A monotonic clock hides jumps from the node. It does not hide drift, for which leases have a margin.
         let wall_jump = jump.unwrap_or_default();
-        let visible_jump = if self.defenses.on(Defence::MonotonicClock) { 0 } else { wall_jump };
+        let visible_jump = if self.defenses.on(Defense::MonotonicClock) { 0 } else { wall_jump };
         state.clock.change(self.now, rate.unwrap_or(state.clock.rate()), visible_jump);
         state.jumped = state.jumped.saturating_add(wall_jump);
 
@@ -126,7 +126,7 @@ impl Cluster {
     fn wipe(&mut self, id: NodeId) {
         self.with_replica(id, Replica::crash);
 
-        let damage = self.defenses.on(Defence::RefuseEmptyDisk).then_some(Damage::Empty);
+        let damage = self.defenses.on(Defense::RefuseEmptyDisk).then_some(Damage::Empty);
         self.replace_disk(id, (HardState::default(), Log::default()), damage);
         self.replicas[id.index()].invitation = None;
         self.record_incident(id, HostEvent::Wiped);
@@ -148,7 +148,7 @@ impl Cluster {
         self.with_replica(id, Replica::crash);
         self.record_incident(id, HostEvent::Corrupted(from));
 
-        if self.defenses.on(Defence::RefuseDamagedLog) {
+        if self.defenses.on(Defense::RefuseDamagedLog) {
             self.replicas[id.index()].fault_state_mut().damage = Some(Damage::Entry(from));
         } else {
             log.truncate(from);

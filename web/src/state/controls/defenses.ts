@@ -1,9 +1,9 @@
-/** The defences of hosts as students read them. Files use the names of `crate/sim/src/scenario/defences.rs`. */
+/** The defenses of hosts as students read them. Files use the names of `crate/sim/src/scenario/defenses.rs`. */
 import { computed } from '@preact/signals';
-import type { Defence } from '../../engine/pkg/raft_playground.js';
+import type { Defense } from '../../engine/pkg/raft_playground.js';
 import { scenarioText } from '../run/run';
 
-export const DEFENCES: Record<Defence, { sentence: string; whenOff: string; without: string }> = {
+export const DEFENSES: Record<Defense, { sentence: string; whenOff: string; without: string }> = {
   ClockRunsInPause: {
     sentence: 'The clock keeps running during a freeze',
     whenOff: 'The clock stops during a freeze',
@@ -26,12 +26,12 @@ export const DEFENCES: Record<Defence, { sentence: string; whenOff: string; with
   },
 };
 
-export const DEFENCE_NAMES = Object.keys(DEFENCES) as Defence[];
+export const DEFENSE_NAMES = Object.keys(DEFENSES) as Defense[];
 
 /** Those that the scenario on the stage switches off. */
-export const defencesOff = computed((): Defence[] => {
+export const defensesOff = computed((): Defense[] => {
   try {
-    return (JSON.parse(scenarioText.value ?? '{}') as { defences_off?: Defence[] }).defences_off ?? [];
+    return (JSON.parse(scenarioText.value ?? '{}') as { defences_off?: Defense[] }).defences_off ?? [];
   } catch {
     return [];
   }
