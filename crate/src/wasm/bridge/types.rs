@@ -15,11 +15,11 @@ const SETTINGS_CHANGE: &str = "
 export type ReadWay = 'log' | 'read_index' | 'lease';
 
 /** Settings to change during a run; what is not named stays. */
-export interface Tuning {
+export interface SettingsChange {
   raft?: Partial<RaftSettings>;
   network?: Partial<NetworkSettings>;
   disk?: Partial<DiskSettings>;
-  asking?: Partial<AskingSettings>;
+  asking?: Partial<ClientSettings>;
   workload?: Partial<WorkloadSettings>;
 }
 ";

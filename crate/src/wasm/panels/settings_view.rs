@@ -33,7 +33,7 @@ pub struct SettingsView {
     disk: Section,
     /// The replicas whose disks take another time, in ms.
     own_disks: Vec<(String, f64)>,
-    #[tsify(type = "AskingSettings")]
+    #[tsify(type = "ClientSettings")]
     #[serde(rename = "asking")]
     client_settings: Section,
     #[tsify(type = "WorkloadSettings")]

@@ -19,12 +19,12 @@ import type {
   SettingsView,
   SituationView,
   TilesView,
-  Tuning,
+  SettingsChange,
   ViolationView,
 } from '../pkg/raft_playground';
 import type { Mechanisms } from './mechanisms';
 
-export type { Action, AnswerView, Explanation, MessageView, Question, ReadWay, ReplicaView, Tuning };
+export type { Action, AnswerView, Explanation, MessageView, Question, ReadWay, ReplicaView, SettingsChange };
 export type {
   ConfigurationView,
   EntryKind,

@@ -2,7 +2,7 @@
 import type { TimedAction } from '../protocol/exercise-protocol';
 import type { Action } from '../protocol/protocol';
 import { casText } from './request-words';
-import { tuningText } from './tuning-words';
+import { settingsChangeText } from './settings-change-words';
 import { listed, msText, percentText, rangeText } from './words';
 
 type ActionOf<Kind extends Action['do']> = Extract<Action, { do: Kind }>;
@@ -85,7 +85,7 @@ export function actionText(action: Action, message?: string | null): string {
       return askedOf(action, membersText(action));
 
     case 'tune':
-      return tuningText(action);
+      return settingsChangeText(action);
     case 'election_timeout':
       return action.range_ms
         ? `set the election timeout of ${action.of} to ${rangeText(action.range_ms)}`

@@ -18,7 +18,7 @@ import {
   type Action,
   type Frame,
   type Question,
-  type Tuning,
+  type SettingsChange,
 } from '../../engine/protocol/protocol';
 import { act, can, notifyAboutMoment } from '../run/run';
 import { question } from '../run/selection';
@@ -133,7 +133,7 @@ export const messageOffers = (message: number): Offer[] => [
 ];
 
 /** Changes settings of the running simulation. Returns an error message if they are refused. */
-export async function tune(change: Tuning): Promise<string | null> {
+export async function tune(change: SettingsChange): Promise<string | null> {
   const why = await act({ do: 'tune', ...change });
   return why?.message ?? null;
 }

@@ -212,7 +212,7 @@ arguments! {
     RaftChanges: "Partial<RaftSettings>", r##""$ref": "#/$defs/tuning/raft""##, r#"{ "no_op": false }"#;
     NetworkChanges: "Partial<NetworkSettings>", r##""$ref": "#/$defs/tuning/network""##, r#"{ "loss": 0.5 }"#;
     DiskChanges: "Partial<DiskSettings>", r##""$ref": "#/$defs/tuning/disk""##, r#"{ "sync_ms": 4 }"#;
-    ClientChanges: "Partial<AskingSettings>", r##""$ref": "#/$defs/tuning/asking""##, r#"{ "retry_ms": 4 }"#;
+    ClientChanges: "Partial<ClientSettings>", r##""$ref": "#/$defs/tuning/asking""##, r#"{ "retry_ms": 4 }"#;
     WorkloadChanges: "Partial<WorkloadSettings>", r##""$ref": "#/$defs/tuning/workload""##, r#"{ "rate": 4 }"#;
 }
 

@@ -147,7 +147,7 @@ declare! {
     }
 
     /// How clients send requests.
-    asking AskingSettings {
+    asking ClientSettings {
         /// how long a client waits for an answer before it retries. The time doubles with each try. With 0, it never
         /// retries
         retry_ms Always Time(ms(0), ms(600_000)) at (client_settings.retry)

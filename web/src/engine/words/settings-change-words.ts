@@ -1,5 +1,5 @@
 /** A change of settings in plain words. The types ask for the words of each new setting. */
-import type { Tuning } from '../protocol/protocol';
+import type { SettingsChange } from '../protocol/protocol';
 import { listed, msText, percentText, rangeText } from './words';
 
 type Words<Section> = { [Key in keyof Section]-?: (value: NonNullable<Section[Key]>) => string };
@@ -8,7 +8,7 @@ const turn = (what: string) => (isOn: boolean) => `turn ${isOn ? 'on' : 'off'} $
 
 const READS = { log: 'through the log', read_index: 'with ReadIndex', lease: 'under a lease' };
 
-const WORDS: { [Name in keyof Tuning]-?: Words<NonNullable<Tuning[Name]>> } = {
+const WORDS: { [Name in keyof SettingsChange]-?: Words<NonNullable<SettingsChange[Name]>> } = {
   raft: {
     election_timeout_ms: (range) => `set the election timeout to ${rangeText(range)}`,
     heartbeat_ms: (ms) => `send heartbeats every ${msText(ms)}`,
@@ -54,10 +54,10 @@ function ownDiskText(replica: string, ms: number | null): string {
     : `let ${replica}’s disk take ${msText(ms)} per write`;
 }
 
-export function tuningText(tuning: Tuning): string {
+export function settingsChangeText(change: SettingsChange): string {
   const changes = [];
   for (const [name, settings] of Object.entries(WORDS)) {
-    const values: Record<string, unknown> = { ...tuning[name as keyof Tuning] };
+    const values: Record<string, unknown> = { ...change[name as keyof SettingsChange] };
 
     for (const [key, words] of Object.entries(settings)) {
       if (values[key] !== undefined) changes.push((words as (value: unknown) => string)(values[key]));
