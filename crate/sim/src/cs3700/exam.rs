@@ -54,11 +54,11 @@ pub struct ExamOutput {
     pub kill: Vec<String>,
     /// Why the datagram counts as incorrect, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "Complaint"))]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
     pub incorrect: Option<BadInput>,
     /// A likely mistake in a datagram that was accepted anyway.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "Complaint"))]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
     pub odd: Option<BadInput>,
     /// When to call `tick`, in ms; none once the exam is over.
     pub deadline: Option<f64>,

@@ -11,7 +11,7 @@ pub struct BadInput(Box<Details>);
 
 #[derive(Clone, PartialEq, Eq)]
 struct Details {
-    error: Complaint,
+    error: InputError,
     /// The message names it too, so it is neither compared nor written out.
     missing_key: Option<&'static str>,
 }
@@ -19,7 +19,7 @@ struct Details {
 /// Where an input was refused, and what is allowed there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct Complaint {
+pub struct InputError {
     /// "scenario.network.loss", or "line 3, column 7" if the text is not JSON.
     pub place: String,
     /// "1.5 is not allowed: expected 0 to 1".
@@ -32,7 +32,7 @@ impl BadInput {
     #[inline(never)]
     #[must_use]
     pub fn new(place: String, message: String) -> Self {
-        Self(Box::new(Details { error: Complaint { place, message }, missing_key: None }))
+        Self(Box::new(Details { error: InputError { place, message }, missing_key: None }))
     }
 
     #[inline(never)]
@@ -75,9 +75,9 @@ impl fmt::Debug for BadInput {
 }
 
 impl Deref for BadInput {
-    type Target = Complaint;
+    type Target = InputError;
 
-    fn deref(&self) -> &Complaint {
+    fn deref(&self) -> &InputError {
         &self.0.error
     }
 }

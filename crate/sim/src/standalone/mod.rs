@@ -80,7 +80,7 @@ pub struct Output {
     pub deadline: Option<f64>,
     /// Why the input was refused, if it was. Then nothing has changed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "Complaint"))]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
     pub refused: Option<BadInput>,
 }
 

@@ -1,7 +1,7 @@
 import type {
   Action,
   AnswerView,
-  Complaint,
+  InputError,
   CountersView,
   EntryView as CoreEntry,
   EventView as CoreEvent,
@@ -212,7 +212,7 @@ export interface Frame {
 export type Op = Omit<Extract<Action, { do: 'request' }>, 'do' | 'client' | 'to'>;
 
 /** Why an input was refused: where, and what is allowed there. */
-export type BadInput = Complaint & {
+export type BadInput = InputError & {
   /** If an exercise was opened: the key that the object at `place` lacks. */
   missingKey?: string | undefined;
 };

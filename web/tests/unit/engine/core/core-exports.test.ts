@@ -13,7 +13,7 @@ function refusal(call: () => unknown): string {
   try {
     call();
   } catch (thrown) {
-    const { place, message } = thrown as core.Complaint;
+    const { place, message } = thrown as core.InputError;
     return `${place}: ${message}`;
   }
   throw new Error('it was not refused');
