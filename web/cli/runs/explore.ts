@@ -81,7 +81,7 @@ type Given = Partial<Record<(typeof NUMBERS)[number] | (typeof SWITCHES)[number]
 
 /** The preset of the first rule that is off, changed by the options. */
 function boundsOf(given: Given, [first]: string[]): Bounds {
-  const { usual, least: min, most: max, presets } = explore_choices();
+  const { usual, min, max, presets } = explore_choices();
   const bounds = { ...(presets.find(({ rule }) => rule === first)?.bounds ?? usual) };
   for (const name of NUMBERS)
     bounds[name] = whole(name, given[name] ?? `${bounds[name]}`, min[name], max[name]);

@@ -173,7 +173,7 @@ function RuleOff({ choices, off }: { choices: ExploreChoices; off: string[] }) {
 }
 
 function BoundsFields({
-  choices: { least: min, most: max },
+  choices: { min, max },
   plan: { bounds, rulesOff },
 }: {
   choices: ExploreChoices;

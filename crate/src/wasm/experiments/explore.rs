@@ -15,9 +15,7 @@ use crate::wasm::bridge::convert::{json, object, refusal, shown};
 pub struct ExploreChoices {
     /// For a Raft with all rules.
     usual: Bounds,
-    #[serde(rename = "least")]
     min: Bounds,
-    #[serde(rename = "most")]
     max: Bounds,
     presets: Vec<ExplorePreset>,
 }

@@ -21,8 +21,7 @@ pub struct SettingsView {
     /// The initial voters, unless all replicas vote.
     voters: Option<Vec<String>>,
     clients: u8,
-    #[serde(rename = "most")]
-    limits: MostView,
+    limits: LimitsView,
     seed: f64,
     revision: u8,
     #[tsify(type = "RaftSettings")]
@@ -54,7 +53,7 @@ pub struct SettingsView {
 
 /// The size limits of a cluster.
 #[derive(Serialize, Tsify)]
-pub struct MostView {
+pub struct LimitsView {
     replicas: u8,
     clients: u8,
 }
@@ -105,7 +104,7 @@ impl SettingsView {
             replicas: scenario.replicas,
             voters: scenario.voters.map(NodeSet::names),
             clients: scenario.clients,
-            limits: MostView { replicas: MAX_REPLICAS, clients: MAX_CLIENTS },
+            limits: LimitsView { replicas: MAX_REPLICAS, clients: MAX_CLIENTS },
             seed: scenario.seed as f64,
             revision: scenario.revision.number(),
             raft: section("raft"),

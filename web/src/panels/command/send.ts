@@ -25,7 +25,7 @@ export function nextClient(): string | undefined {
   const isFixed = !hasRunControls.value || hasTask.value || hidesRules.value;
   if (!run || isFixed || isTestFile(scenarioText.value ?? '')) return undefined;
 
-  return run.clients < run.most.clients ? clientName(run.clients) : undefined;
+  return run.clients < run.limits.clients ? clientName(run.clients) : undefined;
 }
 
 export async function sendLine(line: string): Promise<Request | Refusal> {

@@ -30,7 +30,7 @@ function AddReplica({ add }: { add(): void }) {
   const run = settings.value;
   const isFixed =
     playback.value !== null || hasTask.value || hidesRules.value || isTestFile(scenarioText.value ?? '');
-  if (!run || isFixed || run.replicas >= run.most.replicas) return null;
+  if (!run || isFixed || run.replicas >= run.limits.replicas) return null;
 
   const replica = replicaName(run.replicas);
   return (

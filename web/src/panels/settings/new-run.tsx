@@ -17,8 +17,8 @@ export function NewRun({ run }: { run: Settings }) {
 
   const begin = async (): Promise<void> => {
     const cluster = {
-      replicas: readNumber(replicas.value, { min: 1, max: run.most.replicas, whole: true }),
-      clients: readNumber(clients.value, { min: 0, max: run.most.clients, whole: true }),
+      replicas: readNumber(replicas.value, { min: 1, max: run.limits.replicas, whole: true }),
+      clients: readNumber(clients.value, { min: 0, max: run.limits.clients, whole: true }),
       seed: readNumber(seed.value, SEED),
     };
     for (const [name, n] of Object.entries(cluster)) {

@@ -101,7 +101,7 @@ export const clusterSize = computed((): ClusterSize => {
       ? (JSON.parse(read.opened.scenario) as JsonObject)
       : {};
   // `settings` is set by now: a run opens before any dialog does.
-  return clusterSizeOf(scenario, settings.value?.most ?? { replicas: 0, clients: 0 });
+  return clusterSizeOf(scenario, settings.value?.limits ?? { replicas: 0, clients: 0 });
 });
 
 /** Keeps `validation` up to date. Returns a function that stops it. */

@@ -59,7 +59,7 @@ test('appending a term keeps the meaning of the existing expression', () => {
 });
 
 test('a cluster has its stated size, capped so that its replicas can be listed', () => {
-  const { most: max } = USUAL_SETTINGS;
+  const { limits: max } = USUAL_SETTINGS;
   expect(clusterSizeOf({ replicas: 3 }, max)).toEqual({ replicas: 3, clients: 1 });
   expect(clusterSizeOf({ replicas: 3e9, clients: Infinity }, max)).toEqual(max);
 });
