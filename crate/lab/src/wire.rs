@@ -2,7 +2,7 @@
 //!
 //! Datagrams are written as text. Building a JSON value for each would take a fifth of a run's time.
 
-use playground_programs::engine::process::{Output, SourceLocation, Step};
+use playground_programs::engine::process::{Output, ProcessStep, SourceLocation};
 use serde_json::Value;
 
 use crate::figure_2::name;
@@ -20,7 +20,7 @@ pub(crate) fn place(line: Line) -> SourceLocation {
 }
 
 /// What the engine gets to know of a call. Prints are left out, so that adding one never changes a run.
-pub(crate) fn step(call: &Call, with_variables: bool) -> Step {
+pub(crate) fn step(call: &Call, with_variables: bool) -> ProcessStep {
     let own_leader = match call.after.role {
         Role::Leader => Some(call.replica),
         _ => call.after.leader.filter(|&leader| leader != call.replica),
@@ -58,7 +58,7 @@ pub(crate) fn step(call: &Call, with_variables: bool) -> Step {
     }
 
     let wake = call.timer.map(|timer| timer.set_at as f64 + timer.ms as f64 * 1000.0);
-    Step { wake, output, work: None }
+    ProcessStep { wake, output, work: None }
 }
 
 /// Saving a new term must not count for the vote or the entries that follow in the same call.

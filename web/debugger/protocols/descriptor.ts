@@ -5,7 +5,7 @@ import type {
   FaultKind,
   Kv,
   LabLimit,
-  Part,
+  LabPart,
   RawNode,
   RawNodeNetwork,
   RawNodePart,
@@ -23,7 +23,7 @@ export interface StoredSettings {
   /** Only a schedule has them. */
   checks?: Check[];
   lab?: {
-    part?: Part;
+    part?: LabPart;
     snapshotEvery?: number;
     unevenSnapshots?: boolean;
     serviceDelayMs?: number;
@@ -46,7 +46,7 @@ export interface SearchOptions {
   amongOurs?: boolean;
   unputKeys?: boolean;
   variables?: Record<string, string>;
-  part?: Part | RawNodePart | undefined;
+  part?: LabPart | RawNodePart | undefined;
   network?: RawNodeNetwork | undefined;
 }
 
@@ -66,7 +66,7 @@ export interface Descriptor<Settings extends AnyProtocol = AnyProtocol> {
   choosesVariables: boolean;
   choosesFaults: boolean;
   /** The parts of the assignment at which a search can stop, with their labels. */
-  parts: [Part | RawNodePart, string][];
+  parts: [LabPart | RawNodePart, string][];
   /** The names of the tests that a search can keep to, as `--like` takes them. */
   likeTests?: string[];
   /** The first is that of a program without a test. */

@@ -18,7 +18,7 @@ pub enum ProcessCall {
 /// What a process did between two waits.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub struct Step {
+pub struct ProcessStep {
     /// When it wants to go on, in µs; none or infinity if it only waits for datagrams.
     pub wake: Option<f64>,
     pub output: Vec<Output>,
@@ -26,7 +26,7 @@ pub struct Step {
     pub work: Option<f64>,
 }
 
-impl Step {
+impl ProcessStep {
     pub fn wake(&self) -> Micros {
         self.wake.filter(|at| !at.is_nan()).map_or(Micros::NEVER, |at| Micros(at as u64))
     }

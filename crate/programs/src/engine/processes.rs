@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{Address, ClientId};
 
-use super::process::{ProcessCall, Step};
+use super::process::{ProcessCall, ProcessStep};
 use super::random::Random;
 
 /// Processes start within this many µs, not in the same instant.
@@ -16,7 +16,7 @@ pub trait Native {
     /// Starts or restarts the process with what it has made durable.
     fn start(&mut self, now: Micros, seed: u32, records: bool);
 
-    fn step(&mut self, now: Micros, datagram: Option<&str>) -> Step;
+    fn step(&mut self, now: Micros, datagram: Option<&str>) -> ProcessStep;
 }
 
 pub struct Process {
@@ -29,7 +29,7 @@ pub struct Process {
 
 pub enum Begun {
     ByDriver(ProcessCall),
-    Done(Step),
+    Done(ProcessStep),
 }
 
 pub struct Processes {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::process::{Output, Step};
+use super::process::{Output, ProcessStep};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Work {
@@ -12,7 +12,7 @@ pub struct Work {
     /// Of datagrams and printed lines.
     bytes: usize,
     outputs_in_a_step: usize,
-    /// In the unit of [`Step::work`].
+    /// In the unit of [`ProcessStep::work`].
     computing: f64,
 }
 
@@ -35,7 +35,7 @@ impl Work {
     pub const OF_SUBMISSION: Self =
         Self { steps: 300_000, bytes: 30_000_000, outputs_in_a_step: 2_000, ..Self::UNLIMITED };
 
-    pub fn add(&mut self, step: &Step, limit: &Self) -> Option<Excess> {
+    pub fn add(&mut self, step: &ProcessStep, limit: &Self) -> Option<Excess> {
         let length = |output: &Output| match output {
             Output::Send { datagram: text, .. }
             | Output::Report { text }

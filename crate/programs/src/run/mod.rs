@@ -27,7 +27,7 @@ use super::engine::client_action::ClientAction;
 use super::engine::message::{Content, Datagram, Message};
 use super::engine::network::{Flight, Network};
 use super::engine::playback::{DropReason, ProgramEvent};
-use super::engine::process::{Cause, Failure, Output, ProcessCall, Step};
+use super::engine::process::{Cause, Failure, Output, ProcessCall, ProcessStep};
 use super::engine::processes::{Begun, Processes};
 use super::engine::traffic::STORM;
 use super::engine::work::{Excess, Work};
@@ -201,7 +201,7 @@ impl Run {
     }
 
     /// Takes the step that [`Run::next`] has asked for.
-    pub fn took(&mut self, step: Step) {
+    pub fn took(&mut self, step: ProcessStep) {
         let Some((id, received)) = self.stepping.take() else { return };
         self.excess = self.work.add(&step, &self.limit);
         if self.excess.is_some() {
@@ -301,7 +301,7 @@ impl Run {
         }
     }
 
-    fn finish_step(&mut self, process: Address, received: Option<&Rc<Message>>, mut step: Step) {
+    fn finish_step(&mut self, process: Address, received: Option<&Rc<Message>>, mut step: ProcessStep) {
         self.processes.get(process).into_iter().for_each(|process| process.wake = step.wake());
         if let Some(journal) = &mut self.observer.monitor.journal {
             journal.begin_step(self.now, process, received);

@@ -1,7 +1,7 @@
 //! A run whose client is a process.
 
 use crate::engine::message::{Message, Names};
-use crate::engine::process::{Failure, Output, ProcessCall, Step};
+use crate::engine::process::{Failure, Output, ProcessCall, ProcessStep};
 use crate::observe::visibility::Visibility;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{self, Address, ClientId, SettingsChange};
@@ -63,7 +63,7 @@ fn exchange(loss: f64) -> (Vec<u8>, Run) {
             (2, Some(_)) => vec![Output::Exit(Failure::of("panics"))],
             _ => Vec::new(),
         };
-        run.took(Step { output, ..Step::default() });
+        run.took(ProcessStep { output, ..ProcessStep::default() });
     }
     (receivers, run)
 }

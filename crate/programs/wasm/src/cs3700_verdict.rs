@@ -5,7 +5,7 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::programs::engine::playback::ProgramEvent;
-use crate::programs::engine::process::{Cause, Step};
+use crate::programs::engine::process::{Cause, ProcessStep};
 use crate::programs::protocols::cs3700::adapter::Cs3700Adapter;
 use crate::programs::protocols::cs3700::ending::finding_of_schedule;
 use crate::programs::protocols::cs3700::judge::{self, CodeJudgement, Judge};
@@ -103,7 +103,7 @@ impl CodeJudge {
 
     /// Anything but a list of steps counts as an empty transcript.
     pub fn take(&mut self, transcript: JsValue) -> Result<(), JsValue> {
-        let steps: Vec<Step> = serde_wasm_bindgen::from_value(transcript).unwrap_or_default();
+        let steps: Vec<ProcessStep> = serde_wasm_bindgen::from_value(transcript).unwrap_or_default();
         self.0.take(steps).map_err(refusal)
     }
 
@@ -129,7 +129,7 @@ impl ProjectJudge {
     }
 
     pub fn take(&mut self, transcript: JsValue) -> Result<(), JsValue> {
-        let steps: Vec<Step> = serde_wasm_bindgen::from_value(transcript).unwrap_or_default();
+        let steps: Vec<ProcessStep> = serde_wasm_bindgen::from_value(transcript).unwrap_or_default();
         self.0.take(steps).map_err(refusal)
     }
 

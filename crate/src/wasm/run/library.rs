@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::predicate::awaited;
 use crate::raft::{Micros, NodeSet, Term};
-use crate::sim::campaign::{self, Step};
+use crate::sim::campaign::{self, CampaignStep};
 use crate::wasm::bridge::convert::{refusal, shown};
 
 use super::simulation::Simulation;
@@ -108,7 +108,7 @@ impl Campaign {
     ///
     /// # Errors
     /// Only if JavaScript is out of memory.
-    pub fn next_step(&mut self, run: &Simulation, now: f64) -> Result<Ts<Step>, JsValue> {
+    pub fn next_step(&mut self, run: &Simulation, now: f64) -> Result<Ts<CampaignStep>, JsValue> {
         shown(&self.0.next_step(&run.moment.cluster, Micros(now as u64)))
     }
 }

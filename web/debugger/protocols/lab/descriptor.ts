@@ -1,5 +1,5 @@
 /** The Raft of MIT's lab: peers that call each other, and a service that starts commands. */
-import type { AnyProtocol, Lab, Part } from '../../core/pkg/raft_debugger.js';
+import type { AnyProtocol, Lab, LabPart } from '../../core/pkg/raft_debugger.js';
 import { testOf, type Descriptor } from '../descriptor';
 
 const play = (name: string, replicas: number, snapshotEvery: number) => ({
@@ -80,7 +80,7 @@ export const LAB: Descriptor<AnyProtocol & { name: 'lab' }> = {
   fromCore: stored,
   // Without a part, the search tries all that are implemented.
   plan: ({ seeds, part }) => ({
-    protocol: { name: 'lab', ...(part && { part: part as Part }) },
+    protocol: { name: 'lab', ...(part && { part: part as LabPart }) },
     faults: [],
     seeds,
   }),

@@ -1,6 +1,6 @@
 /** "Find bugs" for the draft: its options, and the search itself. */
 import { signal } from '@preact/signals';
-import type { Part, RawNodePart } from '../../core/pkg/raft_debugger.js';
+import type { LabPart, RawNodePart } from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { NO_RESTARTS, OFFERED_FAULTS, RESTARTS, type FaultKind } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
@@ -20,7 +20,7 @@ import { checkIfOutdated, stopChecking } from './recheck';
 
 export const seeds = signal(DEFAULT_SCHEDULES);
 export const faults = signal<readonly FaultKind[]>(FAULTS);
-export const part = signal<Part | RawNodePart | ''>('');
+export const part = signal<LabPart | RawNodePart | ''>('');
 
 /** The test that the search keeps to. Each protocol has its own tests, so read it with `likeTest`. */
 export const like = signal('');

@@ -1,6 +1,6 @@
 //! Feeds a run whatever a program could send.
 
-use crate::engine::process::{Failure, Key, Output, ProcessCall, Step, VariableChange};
+use crate::engine::process::{Failure, Key, Output, ProcessCall, ProcessStep, VariableChange};
 use crate::engine::random::Bytes;
 use crate::observe::variables::Meaning;
 use crate::rules::conformance::Check;
@@ -94,7 +94,7 @@ impl Bytes<'_> {
         VariableChange { name, text, size, items, whole: self.below(2) == 0 }
     }
 
-    fn step(&mut self, src: &str, now: u64) -> Step {
+    fn step(&mut self, src: &str, now: u64) -> ProcessStep {
         let output = (0..self.below(4)).map(|_| match self.below(64) {
             0 => Output::Exit(Failure::of("exits")),
             1 => Output::Error(Failure::of("raises")),
@@ -104,7 +104,7 @@ impl Bytes<'_> {
         });
         let output = output.collect();
         let wakes = [now as f64 + 50_000.0, now as f64 + 400_000.0, f64::INFINITY, f64::NAN, -1.0, 1e300];
-        Step { wake: Some(wakes[self.below(wakes.len())]), output, work: None }
+        ProcessStep { wake: Some(wakes[self.below(wakes.len())]), output, work: None }
     }
 }
 

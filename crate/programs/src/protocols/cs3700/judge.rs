@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::engine::message::Names;
-use crate::engine::process::{Cause, Output, ProcessCall, Step};
+use crate::engine::process::{Cause, Output, ProcessCall, ProcessStep};
 use crate::json::BadInput;
 use crate::rules::conformance::Check;
 use crate::rules::finding::{Finding, Kind};
@@ -118,7 +118,7 @@ impl Judge {
     ///
     /// # Errors
     /// If a test cannot be read.
-    pub fn take(&mut self, transcript: Vec<Step>) -> Result<(), BadInput> {
+    pub fn take(&mut self, transcript: Vec<ProcessStep>) -> Result<(), BadInput> {
         let Some((cs3700, plan)) = self.job() else { return Ok(()) };
         let Some(trial) = replay(cs3700.trial(plan)?, transcript) else {
             self.failure = Some(CodeJudgement { verdict: CodeVerdict::Tampered, reason: TAMPERED.into() });
@@ -172,7 +172,7 @@ pub(super) fn job_of_test(text: &str, seed: u64) -> (Cs3700, TrialPlan) {
 }
 
 /// Runs the cluster around a program's steps. None if they end before the run does.
-pub(super) fn replay(mut trial: Trial, transcript: Vec<Step>) -> Option<Trial> {
+pub(super) fn replay(mut trial: Trial, transcript: Vec<ProcessStep>) -> Option<Trial> {
     let mut steps = transcript.into_iter();
     while let Some(call) = trial.next() {
         if let ProcessCall::Step { .. } = call {
@@ -208,7 +208,7 @@ fn misconduct(finding: &Finding, names: &Names) -> Option<CodeJudgement> {
 }
 
 /// Cuts texts to the length that an honest runtime gives them.
-fn bounded(mut step: Step) -> Step {
+fn bounded(mut step: ProcessStep) -> ProcessStep {
     for output in &mut step.output {
         let (text, longest) = match output {
             Output::Send { datagram: text, .. } | Output::Report { text } => (text, LONGEST_DATAGRAM),

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::engine::message::Names;
-use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
+use crate::engine::process::{Failure, Key, Output, ProcessStep, VariableChange};
 use crate::engine::processes::Native;
 use crate::json::{Json, to_json};
 use crate::raft::{Micros, NodeId};
@@ -132,10 +132,10 @@ impl Native for Ours {
         self.shown = records.then(Vec::new);
     }
 
-    fn step(&mut self, now: Micros, datagram: Option<&str>) -> Step {
+    fn step(&mut self, now: Micros, datagram: Option<&str>) -> ProcessStep {
         let Some(member) = &mut self.member else {
             let failure = Failure::of("is a built-in replica and cannot read what it has stored");
-            return Step { output: vec![Output::Exit(failure)], ..Step::default() };
+            return ProcessStep { output: vec![Output::Exit(failure)], ..ProcessStep::default() };
         };
         let mut result = match datagram {
             _ if !std::mem::replace(&mut self.has_greeted, true) => member.hello(),
@@ -167,7 +167,7 @@ impl Native for Ours {
             output.extend(self.variables(changed));
         }
         self.durable.extend(result.writes);
-        Step { wake: result.deadline.map(|ms| (ms * 1_000.0).round()), output, work: None }
+        ProcessStep { wake: result.deadline.map(|ms| (ms * 1_000.0).round()), output, work: None }
     }
 }
 

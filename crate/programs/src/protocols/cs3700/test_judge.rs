@@ -5,7 +5,7 @@
 
 use serde::Serialize;
 
-use crate::engine::process::{Cause, Step};
+use crate::engine::process::{Cause, ProcessStep};
 use crate::json::BadInput;
 use crate::rules::finding::{Finding, Kind};
 use crate::schedules::protocol::Protocol;
@@ -71,7 +71,7 @@ impl TestJudge {
 
     /// # Errors
     /// If the test cannot be read.
-    pub fn take(&mut self, transcript: Vec<Step>) -> Result<(), BadInput> {
+    pub fn take(&mut self, transcript: Vec<ProcessStep>) -> Result<(), BadInput> {
         let Some((cs3700, plan)) = self.job() else { return Ok(()) };
 
         let trial = replay(cs3700.trial(plan)?, transcript);

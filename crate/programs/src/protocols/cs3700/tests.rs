@@ -2,7 +2,7 @@
 
 use crate::engine::action::Action;
 use crate::engine::playback::ProgramEvent;
-use crate::engine::process::{Cause, Failure, Output, ProcessCall, Step};
+use crate::engine::process::{Cause, Failure, Output, ProcessCall, ProcessStep};
 use crate::engine::processes::Native;
 use crate::json::Json;
 use crate::raft::{Micros, NodeId};
@@ -25,7 +25,11 @@ use super::settings::Cs3700;
 const CHECKS: [Check; 4] = [Check::Votes, Check::Heartbeats, Check::Entries, Check::Commits];
 
 /// Runs a job to its end, and returns the trial with its transcript.
-fn drive(cs3700: &Cs3700, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) -> (Trial, Vec<Step>) {
+fn drive(
+    cs3700: &Cs3700,
+    plan: TrialPlan,
+    mut tamper: impl FnMut(&mut ProcessStep),
+) -> (Trial, Vec<ProcessStep>) {
     let mut trial = cs3700.trial(plan).unwrap();
     let names = &trial.run.observer.names;
     let of_schedule = Cs3700::of_schedule(false, &[]);
@@ -46,7 +50,7 @@ fn drive(cs3700: &Cs3700, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) ->
     (trial, transcript)
 }
 
-fn replacing(right: &'static str, wrong: &'static str) -> impl Fn(&mut Step) {
+fn replacing(right: &'static str, wrong: &'static str) -> impl Fn(&mut ProcessStep) {
     move |step| {
         for output in &mut step.output {
             if let Output::Send { datagram, .. } = output {
@@ -56,7 +60,7 @@ fn replacing(right: &'static str, wrong: &'static str) -> impl Fn(&mut Step) {
     }
 }
 
-fn first_finding(cs3700: &Cs3700, seeds: u64, tamper: impl Fn(&mut Step)) -> Option<FindingReport> {
+fn first_finding(cs3700: &Cs3700, seeds: u64, tamper: impl Fn(&mut ProcessStep)) -> Option<FindingReport> {
     let plan = |seed| drawn(seed, cs3700.among_ours, &FaultKind::ALL).plan(Purpose::Search);
     (1..=seeds).find_map(|seed| {
         drive(cs3700, plan(seed), &tamper).0.outcome().bugs.first().map(|bug| bug.finding.clone())
@@ -123,7 +127,7 @@ fn an_action_that_a_run_cannot_do_is_refused_with_its_place() {
     }
 }
 
-fn judged(tamper: impl Fn(&mut Step), forge: impl Fn(&mut Vec<Step>)) -> (CodeVerdict, String) {
+fn judged(tamper: impl Fn(&mut ProcessStep), forge: impl Fn(&mut Vec<ProcessStep>)) -> (CodeVerdict, String) {
     let (checks, faults) = (vec![Check::Votes], vec![FaultKind::Cuts]);
     let mut judge =
         Judge::new(JudgePlan { checks, faults, schedules: 1, aim: None, hidden_seed: 7, tests: Vec::new() });
@@ -151,7 +155,7 @@ fn the_verdict_on_a_submission_follows_from_the_kind_of_finding_and_not_from_its
 fn the_judge_repeats_each_run_around_its_transcript() {
     assert_eq!(judged(|_| {}, |_| {}), (CodeVerdict::Solved, String::new()));
     assert_eq!(judged(|_| {}, |steps| steps.truncate(5)).0, CodeVerdict::Tampered);
-    let flood = |steps: &mut Vec<Step>| steps[0].output = vec![Output::ReadsBack; 2_001];
+    let flood = |steps: &mut Vec<ProcessStep>| steps[0].output = vec![Output::ReadsBack; 2_001];
     assert_eq!(
         judged(|_| {}, flood),
         (CodeVerdict::TooMuchWork, "it produces too much output: 2001 messages and lines at once".into())

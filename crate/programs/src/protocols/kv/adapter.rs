@@ -75,7 +75,7 @@ pub struct KvAdapter {
 impl KvAdapter {
     /// Without a profile, the run is the baseline run.
     pub fn new(count: u8, max_raft_state: Option<u32>, profile: Option<Profile>, records: bool) -> Self {
-        let raft = LabAdapter::new(count, mit::Part::D, 0, profile, records);
+        let raft = LabAdapter::new(count, mit::LabPart::D, 0, profile, records);
         let mut clerks = Clerks::new(NodeSet::first(count));
         for id in NodeSet::first(count).iter() {
             clerks.log.tick(Micros::ZERO);

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::engine::action::Action;
 use crate::engine::client_action::{ClientAction, Verb};
-use crate::engine::process::{Output, Step};
+use crate::engine::process::{Output, ProcessStep};
 use crate::engine::random::Bytes;
 use crate::protocols::mit;
 use crate::raft::Micros;
@@ -73,7 +73,7 @@ pub fn program(mut bytes: Bytes<'_>) {
     while run.next(Micros::NEVER, |_| false).is_some() && !bytes.is_empty() {
         let output =
             (0..bytes.below(6)).map(|_| Output::Report { text: report(&mut bytes).to_string() }).collect();
-        run.took(Step { wake: Some(run.now.0 as f64 + 300_000.0), output, work: None });
+        run.took(ProcessStep { wake: Some(run.now.0 as f64 + 300_000.0), output, work: None });
         if bytes.below(4) == 0 {
             let (client, verb) =
                 (ClientId(bytes.below(2) as u8), bytes.pick(&[Verb::Get, Verb::Put, Verb::Append]));

@@ -3,7 +3,7 @@
 use crate::engine::action::{Action, TimedAction};
 use crate::engine::client_action::{ClientAction, Verb};
 use crate::engine::random::Random;
-use crate::protocols::mit::{self, BRIEF_FAULTS_END_MS, FAULTS_END_MS, Part};
+use crate::protocols::mit::{self, BRIEF_FAULTS_END_MS, FAULTS_END_MS, LabPart};
 use crate::raft::{Micros, NodeSet};
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::schedule::{SPLIT_VOTE_END, Schedule, is_brief, split_vote, splits_votes};
@@ -77,7 +77,8 @@ impl Abilities {
     }
 
     fn random(self, seed: u64, is_brief: bool) -> Drawn {
-        let mut schedule = mit::random(seed, if self.saves { Part::C } else { Part::B }, is_brief).schedule;
+        let mut schedule =
+            mit::random(seed, if self.saves { LabPart::C } else { LabPart::B }, is_brief).schedule;
         let end = if is_brief { BRIEF_FAULTS_END_MS } else { FAULTS_END_MS - 2_000 };
         let mut draw = Draw::new(!seed, schedule.replicas, end, self.has_versions);
         let max_raft_state = draw

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::json::{BadInput, Json};
 use crate::observe::visibility::{Need, Visibility};
-use crate::protocols::mit::Part;
+use crate::protocols::mit::LabPart;
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
 use crate::report::findings::{BugReport, Severity};
@@ -67,7 +67,7 @@ impl Kv {
 }
 
 fn visibility_of(profile: &ServiceProfile, has_failed: bool) -> Visibility {
-    let mut visibility = profile.raft.visibility(Part::D, has_failed);
+    let mut visibility = profile.raft.visibility(LabPart::D, has_failed);
     let more = [
         (Need::Service, true),
         (Need::Versions, profile.has_versions),
@@ -139,7 +139,7 @@ impl Protocol for Kv {
         let bugs = baseline.map_or(&[][..], |outcome| &outcome.bugs);
         // A run that fails early does not show what is implemented.
         let ends_early = bugs.iter().any(|bug| bug.severity != Severity::Latent);
-        let saves = profile.raft.part >= Part::C;
+        let saves = profile.raft.part >= LabPart::C;
         self.abilities =
             Abilities { has_versions: profile.has_versions, saves, takes_snapshots: profile.takes_snapshots };
         let why = match (saves, profile.takes_snapshots) {

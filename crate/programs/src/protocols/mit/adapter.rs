@@ -21,7 +21,7 @@ use super::gob;
 use super::inspector::{Incarnation, Inspector};
 use super::meter::Meter;
 use super::network::{Unreliable, Wire};
-use super::profile::{Part, Profile};
+use super::profile::{LabPart, Profile};
 use super::report::{PlaceId, Report, number_of, rpc_of};
 use super::shown::Shown;
 use super::starts::Starts;
@@ -36,7 +36,7 @@ const SNAPSHOT_FACTORS: [u8; 3] = [1, 3, 100];
 const WAIT_FOR_HELD_REPLY_MS: u64 = 15_000;
 
 pub struct LabAdapter {
-    pub part: Part,
+    pub part: LabPart,
     pub unreliable: Option<Unreliable>,
     /// Takes the place of the recovery in a run that measures a limit.
     pub meter: Option<Meter>,
@@ -65,7 +65,7 @@ pub fn names(replicas: u8) -> Names {
 impl LabAdapter {
     pub fn new(
         replicas: u8,
-        part: Part,
+        part: LabPart,
         snapshot_every: u8,
         profile: Option<Profile>,
         records: bool,

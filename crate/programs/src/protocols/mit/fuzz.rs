@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use crate::engine::process::{Output, Step};
+use crate::engine::process::{Output, ProcessStep};
 use crate::engine::random::Bytes;
 use crate::observe::variables::Meaning;
 use crate::raft::Micros;
@@ -100,7 +100,7 @@ pub fn program(mut bytes: Bytes<'_>) {
     while run.next(Micros::NEVER, |_| false).is_some() && !bytes.is_empty() {
         let output =
             (0..bytes.below(6)).map(|_| Output::Report { text: report(&mut bytes).to_string() }).collect();
-        run.took(Step { wake: Some(run.now.0 as f64 + 300_000.0), output, work: None });
+        run.took(ProcessStep { wake: Some(run.now.0 as f64 + 300_000.0), output, work: None });
         for id in run.observer.names.all().iter().filter(|_| bytes.below(32) == 0) {
             drop(run.act(&Action::Crash(id).into()).and_then(|()| run.act(&Action::Restart(id).into())));
         }

@@ -10,12 +10,12 @@ use crate::schedules::schedule::Schedule;
 use crate::sim::{self, Target};
 
 use super::network::LabNetwork::{self, Lossy, Reordering};
-use super::profile::Part::{self, A, B, C, D};
+use super::profile::LabPart::{self, A, B, C, D};
 use super::schedules::{Drawn, FAULTS_END_MS, command, fitting_cases};
 
 /// The tests with the same faults. All of them disconnect peers.
 pub struct Group {
-    pub part: Part,
+    pub part: LabPart,
     pub network: Option<LabNetwork>,
     restarts: bool,
     /// Each name without "Test" and the part, and its number of peers. Seven count as five.

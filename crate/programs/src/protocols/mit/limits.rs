@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::profile::Part;
+use super::profile::LabPart;
 use super::symptoms::{NO_AGREEMENT, NO_LEADER};
 use LimitStep::{
     Agree, AgreeAtOnce, AskSize, AtMostCalls, Burst, Connect, Elect, Reorder, SmallerThan, Until, Wait,
@@ -64,7 +64,7 @@ impl LimitStep {
 pub struct Recipe {
     /// The tests that have this limit. The default search names the first.
     pub tests: &'static [&'static str],
-    pub part: Part,
+    pub part: LabPart,
     pub peers: u8,
     /// "10 s for an agreement"
     pub limit: &'static str,
@@ -117,7 +117,7 @@ impl LabLimit {
         match self {
             Self::Election => Recipe {
                 tests: &["ReElection", "ManyElections"],
-                part: Part::A,
+                part: LabPart::A,
                 peers: 3,
                 limit: "5 s for an election",
                 about: "The first leader is disconnected as soon as it is elected. As in the lab, a call to it returns after up to 7 s.",
@@ -127,7 +127,7 @@ impl LabLimit {
             },
             Self::Agreement => Recipe {
                 tests: &["BasicAgree", "RPCBytes", "FollowerFailure", "LeaderFailure", "FailAgree"],
-                part: Part::B,
+                part: LabPart::B,
                 peers: 3,
                 limit: "2 s for an agreement without faults",
                 about: "The first leader gets two commands, one after the other.",
@@ -137,7 +137,7 @@ impl LabLimit {
             },
             Self::AgreementWithoutOne => Recipe {
                 tests: &["FailAgree", "FollowerFailure"],
-                part: Part::B,
+                part: LabPart::B,
                 peers: 3,
                 limit: "2 s for an agreement while a follower is disconnected",
                 about: "A follower is disconnected, and the leader gets two commands, one after the other. As in the lab, \
@@ -148,7 +148,7 @@ impl LabLimit {
             },
             Self::ElectionCalls => Recipe {
                 tests: &["Count"],
-                part: Part::B,
+                part: LabPart::B,
                 peers: 3,
                 limit: "30 RPCs until it first sees a leader",
                 about: "The peers start, and elect a leader.",
@@ -158,7 +158,7 @@ impl LabLimit {
             },
             Self::IdleCalls => Recipe {
                 tests: &["Count"],
-                part: Part::B,
+                part: LabPart::B,
                 peers: 3,
                 limit: "60 RPCs in an idle second",
                 about: "The peers agree on one command, and are then left alone.",
@@ -168,7 +168,7 @@ impl LabLimit {
             },
             Self::BackUp => Recipe {
                 tests: &["Backup"],
-                part: Part::B,
+                part: LabPart::B,
                 peers: 5,
                 limit: "10 s for an agreement after a log conflict",
                 about: "A disconnected leader accepts 50 commands, and its successor accepts 50 others. \
@@ -180,7 +180,7 @@ impl LabLimit {
             Self::UnreliableBackUp => Recipe {
                 tests: &["Figure8Unreliable"],
                 // That test restarts no peer.
-                part: Part::B,
+                part: LabPart::B,
                 peers: 5,
                 limit: "10 s for an agreement after a log conflict, on an unreliable network",
                 about: "A disconnected leader accepts 150 commands, and its successor accepts 150 others. \
@@ -198,7 +198,7 @@ impl LabLimit {
                     "SnapshotInstallCrash",
                     "SnapshotInstallUnCrash",
                 ],
-                part: Part::D,
+                part: LabPart::D,
                 peers: 3,
                 limit: "2000 bytes of saved state",
                 about: "The leader gets 150 commands at once.",

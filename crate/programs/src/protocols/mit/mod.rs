@@ -42,7 +42,7 @@ pub use settings::Lab;
 pub(super) use adapter::LabAdapter;
 pub(super) use deadlock::Blocked;
 pub(super) use gob::read_wire;
-pub(super) use profile::{BaselineRun, Part, Profile};
+pub(super) use profile::{BaselineRun, LabPart, Profile};
 pub(super) use recovery::lack_of_progress;
 pub(super) use report::{PlaceId, Report, Slot, kind_of, number_of};
 pub(super) use schedules::{BRIEF_FAULTS_END_MS, FAULTS_END_MS, random};

@@ -15,7 +15,7 @@ use super::report::{Report, kind_of, number_of};
 /// The parts of the lab: elections, the log, persistence, snapshots.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum Part {
+pub enum LabPart {
     A,
     B,
     C,
@@ -26,7 +26,7 @@ pub enum Part {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
     /// The last part that it has begun.
-    pub part: Part,
+    pub part: LabPart,
     pub variables: BTreeMap<Meaning, String>,
     /// The fields whose names fit, but which have not behaved so.
     #[serde(default)]
@@ -71,7 +71,7 @@ impl Profile {
 
     /// Continues "In 3 of 24 schedules a log".
     pub fn lost_log(&self) -> &'static str {
-        if self.part == Part::D {
+        if self.part == LabPart::D {
             "could not be tracked: its indexes became unclear, as they can after a snapshot"
         } else {
             "could not be tracked: its slice did not line up with its indexes"
@@ -83,7 +83,7 @@ impl Profile {
     }
 
     /// `has_failed` says that the baseline run has ended early, and so could not show the variables.
-    pub fn visibility(&self, part: Part, has_failed: bool) -> Visibility {
+    pub fn visibility(&self, part: LabPart, has_failed: bool) -> Visibility {
         let unless = |is_seen: bool, why: String| {
             (!is_seen).then(|| if has_failed { "it fails even in a run without faults".into() } else { why })
         };
@@ -105,7 +105,7 @@ impl Profile {
         }
         // Without the role, a replica leads from its first claim until its term changes.
         visibility.add(Need::ROLE, why(Meaning::Role).and(why(Meaning::Term)));
-        if part > Part::A {
+        if part > LabPart::A {
             visibility.add(Need::LOG, why(Meaning::Log));
         }
         visibility
@@ -295,10 +295,10 @@ impl BaselineRun {
         let (variables, rejected) = named.partition(|(meaning, _)| behaves(meaning));
         let (dummies, no_commit) = self.initial.unwrap_or_default();
         let part = match (self.accepts_commands, self.saves, self.saves_snapshots) {
-            (false, ..) => Part::A,
-            (_, _, true) => Part::D,
-            (_, true, _) => Part::C,
-            _ => Part::B,
+            (false, ..) => LabPart::A,
+            (_, _, true) => LabPart::D,
+            (_, true, _) => LabPart::C,
+            _ => LabPart::B,
         };
         // The baseline of a recorded test is the failing run itself, in which a leader without a vote may be the bug.
         let elected = self.leaders.intersection(&self.grants).count();

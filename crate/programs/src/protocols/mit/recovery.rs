@@ -17,7 +17,7 @@ use crate::sim::Target;
 use super::adapter::LabAdapter;
 use super::inspector::Inspector;
 use super::network::{LabNetwork, Unreliable};
-use super::profile::Part;
+use super::profile::LabPart;
 use super::report::number_of;
 use super::schedules::{FIRST_LATE_COMMAND, command, is_late};
 
@@ -55,7 +55,7 @@ impl Probe for LabAdapter {
         if self.is_holding_commands() {
             return Progress::Settling;
         }
-        let has_recovered = if self.part == Part::A {
+        let has_recovered = if self.part == LabPart::A {
             agree_on_leader(&self.inspector)
         } else {
             let services = &observer.monitor.services.of_replicas;
@@ -83,7 +83,7 @@ impl Probe for LabAdapter {
             first_applied: first_late_index(&observer.monitor),
             sees_acceptances: self.inspector.profile.sees_acceptances.is_some(),
         };
-        let late = (self.part > Part::A).then_some(late);
+        let late = (self.part > LabPart::A).then_some(late);
         observer.found(lack_of_progress(self, round, late, observer));
     }
 }
@@ -108,8 +108,8 @@ impl LabAdapter {
 }
 
 /// The command fails while there is no leader.
-fn start_at_leader(part: Part, number: u64) -> Vec<Action> {
-    if part == Part::A { Vec::new() } else { vec![command(Target::Leader, number)] }
+fn start_at_leader(part: LabPart, number: u64) -> Vec<Action> {
+    if part == LabPart::A { Vec::new() } else { vec![command(Target::Leader, number)] }
 }
 
 fn is_late_command(command: &str) -> bool {
@@ -140,7 +140,7 @@ pub fn lack_of_progress(
             return blocked.finding(now, NodeId(id));
         }
     }
-    let has_commands = lab.part > Part::A;
+    let has_commands = lab.part > LabPart::A;
     let kind = Kind::NoProgress {
         faults_end,
         terms: inspector.processes.iter().map(|one| one.polled.map_or(0, |polled| polled.term)).collect(),

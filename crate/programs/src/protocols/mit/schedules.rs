@@ -7,7 +7,7 @@ use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::schedule::{Schedule, is_brief, split_vote, splits_votes};
 use crate::sim::{self, SettingsChange, Target};
 
-use super::profile::Part;
+use super::profile::LabPart;
 
 pub struct Drawn {
     pub schedule: Schedule,
@@ -15,11 +15,11 @@ pub struct Drawn {
 }
 
 /// The kinds of fault that the schedules of a part have.
-pub fn faults_of(part: Part) -> Vec<FaultKind> {
+pub fn faults_of(part: LabPart) -> Vec<FaultKind> {
     let of_network = [FaultKind::Cuts, FaultKind::Loss, FaultKind::Repetition, FaultKind::Delay];
     [FaultKind::Crashes, FaultKind::Restarts]
         .into_iter()
-        .filter(|_| part >= Part::C)
+        .filter(|_| part >= LabPart::C)
         .chain(of_network)
         .collect()
 }
@@ -29,28 +29,28 @@ pub fn command(to: Target, number: u64) -> Action {
 }
 
 /// No faults, one command at a time, and a snapshot near the end.
-pub fn baseline(part: Part) -> Drawn {
+pub fn baseline(part: LabPart) -> Drawn {
     let command = |nth| TimedAction {
         at: Micros::from_millis(1_000 + 400 * nth),
         action: command(Target::Leader, nth),
     };
-    let actions = (1..=16).filter(|_| part > Part::A).map(command).collect();
-    Drawn { schedule: Schedule::new(1, 3, actions), snapshot_every: if part == Part::D { 6 } else { 0 } }
+    let actions = (1..=16).filter(|_| part > LabPart::A).map(command).collect();
+    Drawn { schedule: Schedule::new(1, 3, actions), snapshot_every: if part == LabPart::D { 6 } else { 0 } }
 }
 
-pub fn fitting_cases(part: Part) -> Vec<Case> {
+pub fn fitting_cases(part: LabPart) -> Vec<Case> {
     let applies = |case: &Case| {
         let restarts = case.recipe().faults.iter().any(|kind| kind.restarts());
         // The lab has no reads and no no-ops, and only its random schedules repeat messages.
         !matches!(case, Case::ReplacedLeader | Case::RepeatedVote | Case::LaggingVoter)
-            && part >= if restarts { Part::C } else { Part::B }
+            && part >= if restarts { LabPart::C } else { LabPart::B }
     };
-    let of_snapshots = Case::OF_SNAPSHOTS.into_iter().filter(|_| part == Part::D);
+    let of_snapshots = Case::OF_SNAPSHOTS.into_iter().filter(|_| part == LabPart::D);
     Case::WITHOUT_SNAPSHOTS.into_iter().filter(applies).chain(of_snapshots).collect()
 }
 
 /// The `nth` schedule of a search: two of each case, which are short and shrink quickly, and then one targeted in three.
-pub fn nth(nth: usize, part: Part) -> Drawn {
+pub fn nth(nth: usize, part: LabPart) -> Drawn {
     if splits_votes(nth) {
         return Drawn { schedule: Schedule::new(nth as u64, 3, split_vote(3)), snapshot_every: 0 };
     }
@@ -64,7 +64,7 @@ pub fn nth(nth: usize, part: Part) -> Drawn {
     let (round, case) = (targeted / cases.len(), cases[targeted % cases.len()]);
     let snapshot_every = match part {
         _ if Case::OF_SNAPSHOTS.contains(&case) => 3,
-        Part::D => [0, 0, 2][round % 3],
+        LabPart::D => [0, 0, 2][round % 3],
         _ => 0,
     };
     // These need a majority while two are cut off.
@@ -74,19 +74,19 @@ pub fn nth(nth: usize, part: Part) -> Drawn {
 }
 
 /// These cases need five peers, and few Rafts get them wrong. Each takes the place of one random schedule in 24.
-fn rare_case(later: usize, part: Part) -> Option<Drawn> {
+fn rare_case(later: usize, part: LabPart) -> Option<Drawn> {
     let (case, snapshot_every) = match later % 36 {
-        12 if part == Part::D => (Case::SnapshotAheadOfLeader, 2),
-        15 if part >= Part::C => (Case::CrashAfterCommit, 0),
+        12 if part == LabPart::D => (Case::SnapshotAheadOfLeader, 2),
+        15 if part >= LabPart::C => (Case::CrashAfterCommit, 0),
         _ => return None,
     };
     Some(Drawn { schedule: Schedule::targeted(later as u64 / 36, 5, case), snapshot_every })
 }
 
-pub fn random(seed: u64, part: Part, is_brief: bool) -> Drawn {
+pub fn random(seed: u64, part: LabPart, is_brief: bool) -> Drawn {
     let mut random = Random::new(seed);
     let replicas = random.pick(if is_brief { &[3, 3, 3, 3, 3, 5] } else { &[3, 3, 5] });
-    let snapshot_every = if part == Part::D { random.pick(&[0, 2, 3, 5]) } else { 0 };
+    let snapshot_every = if part == LabPart::D { random.pick(&[0, 2, 3, 5]) } else { 0 };
     let mut draw = Draw { random, all: NodeSet::first(replicas), part, commands: 0, actions: Vec::new() };
     draw.network();
     draw.faults(if is_brief { [300, 600, 1_200] } else { [600, 1_200, 2_400] });
@@ -104,7 +104,7 @@ pub const BRIEF_FAULTS_END_MS: u64 = 3_200;
 struct Draw {
     random: Random,
     all: NodeSet,
-    part: Part,
+    part: LabPart,
     commands: u64,
     actions: Vec<TimedAction>,
 }
@@ -119,7 +119,7 @@ impl Draw {
     }
 
     fn command(&mut self, ms: u64, to: Target) {
-        if self.part > Part::A {
+        if self.part > LabPart::A {
             self.commands += 1;
             self.add(ms, command(to, self.commands));
         }
@@ -144,7 +144,7 @@ impl Draw {
 
     fn faults(&mut self, gaps: [u64; 3]) {
         let gap = self.random.pick(&gaps);
-        let kinds = if self.part >= Part::C { self.random.pick(&[6, 8, 11]) } else { 6 };
+        let kinds = if self.part >= LabPart::C { self.random.pick(&[6, 8, 11]) } else { 6 };
         let mut ms = FIRST_MS + self.random.below(gap);
         while ms < FAULTS_END_MS {
             let one = self.someone();

@@ -24,7 +24,7 @@ use super::like::{SNAPSHOT_EVERY, Test};
 use super::limits::LabLimit;
 use super::meter::Meter;
 use super::network::{LabNetwork, Unreliable};
-use super::profile::{Part, Profile};
+use super::profile::{LabPart, Profile};
 use super::recovery::RECOVERY;
 use super::schedules::{self, BRIEF_FAULTS_END_MS, Drawn, FAULTS_END_MS};
 use super::slow_service;
@@ -51,7 +51,7 @@ const SOON: u64 = 1_000_000;
 pub struct Lab {
     /// Part A gets no commands. Without a part, a search tries all that are implemented.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub part: Option<Part>,
+    pub part: Option<LabPart>,
     /// The service calls `Snapshot` at every index that is a multiple of this; never if it is 0.
     pub snapshot_every: u8,
     /// Some services take their snapshots more rarely than that, as in the key-value labs.
@@ -81,7 +81,7 @@ pub struct Lab {
 }
 
 impl Lab {
-    fn part(self) -> Part {
+    fn part(self) -> LabPart {
         self.part.unwrap_or_default()
     }
 
@@ -91,7 +91,7 @@ impl Lab {
 
     fn adopt(&mut self, Drawn { schedule, snapshot_every }: Drawn) -> Schedule {
         (self.snapshot_every, self.faults_end) = (snapshot_every, Some(1_000 * FAULTS_END_MS));
-        self.waits_for_applies = (self.part() > Part::A).then_some(true);
+        self.waits_for_applies = (self.part() > LabPart::A).then_some(true);
         schedule
     }
 }
@@ -171,10 +171,10 @@ impl Protocol for Lab {
         let baseline_fails = baseline.is_some_and(|outcome| !outcome.bugs.is_empty());
         let found = self.part.is_none().then_some(profile.part).filter(|_| !baseline_fails);
         let why = found.and_then(|part| match part {
-            Part::A => Some("no Start accepted a command, so only elections were tested (part A)"),
-            Part::B => Some("it saved nothing, so restarts and snapshots were skipped (parts A and B)"),
-            Part::C => Some("it saved no snapshot, so snapshots were skipped (parts A to C)"),
-            Part::D => None,
+            LabPart::A => Some("no Start accepted a command, so only elections were tested (part A)"),
+            LabPart::B => Some("it saved nothing, so restarts and snapshots were skipped (parts A and B)"),
+            LabPart::C => Some("it saved no snapshot, so snapshots were skipped (parts A to C)"),
+            LabPart::D => None,
         });
         let part = *self.part.insert(found.unwrap_or(self.part()));
         Scope {
@@ -232,7 +232,7 @@ impl Protocol for Lab {
             self.limit.map_or(is_of_test && recipe.part <= self.part(), |own| own == *limit)
         };
         let limit = LabLimit::ALL.into_iter().filter(applies).nth(nth)?;
-        let snapshot_every = if limit.recipe().part == Part::D { SNAPSHOT_EVERY } else { 0 };
+        let snapshot_every = if limit.recipe().part == LabPart::D { SNAPSHOT_EVERY } else { 0 };
         *self = Self { part: self.part, snapshot_every, limit: Some(limit), ..Self::default() };
         Some(Schedule::new(1, limit.recipe().peers, Vec::new()))
     }
@@ -263,7 +263,7 @@ impl Protocol for Lab {
             return vec![ActionLine { at: 0, text: limit.recipe().about.into() }];
         }
         let commands = match (self.part(), self.waits_for_applies) {
-            (Part::A, _) => "",
+            (LabPart::A, _) => "",
             (_, Some(true)) => {
                 " The leader gets a command each second, but we pause while a peer has committed entries to apply."
             }

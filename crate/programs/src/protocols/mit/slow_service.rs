@@ -7,7 +7,7 @@ use crate::run::adapter::SlowService;
 use crate::schedules::schedule::Schedule;
 use crate::sim::{Action, Target};
 
-use super::profile::Part;
+use super::profile::LabPart;
 use super::schedules::{Drawn, FAULTS_END_MS, command};
 
 const DELAY_MS: u16 = 300;
@@ -19,13 +19,13 @@ const FIRST_ROUND_MS: u64 = 1_500;
 
 /// Returns the slow service, if this schedule has one. A targeted run learns only at its end when the faults end, and
 /// the processes have to know that when they start.
-pub fn add_to(Drawn { schedule, snapshot_every }: &mut Drawn, part: Part) -> Option<SlowService> {
-    if part == Part::A || schedule.case.is_some() || schedule.seed % 4 != 1 {
+pub fn add_to(Drawn { schedule, snapshot_every }: &mut Drawn, part: LabPart) -> Option<SlowService> {
+    if part == LabPart::A || schedule.case.is_some() || schedule.seed % 4 != 1 {
         return None;
     }
 
     let mut slow = SlowService { delay_ms: DELAY_MS, peer: None, until: None };
-    if part != Part::D {
+    if part != LabPart::D {
         return Some(slow);
     }
 

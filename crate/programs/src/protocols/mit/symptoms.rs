@@ -7,7 +7,7 @@ use crate::rules::bugs::StallKind;
 use crate::rules::list::MonitorRule;
 use crate::schedules::in_tests::{Symptom, Tester};
 
-use super::profile::Part;
+use super::profile::LabPart;
 
 /// The tests only disconnect single peers, so at most one group can talk.
 pub const TESTER: Tester = Tester {
@@ -24,12 +24,12 @@ const OUT_OF_ORDER: &str = "apply error: server … apply out of order";
 pub const NO_LEADER: &str = "expected one leader, got none";
 pub const NO_AGREEMENT: &str = "one(…) failed to reach agreement";
 
-pub fn symptom(bug: &BugReport, part: Part) -> Symptom {
+pub fn symptom(bug: &BugReport, part: LabPart) -> Symptom {
     let seen = bug.consequence.as_ref().unwrap_or(&bug.finding);
     let noticed = |messages: &'static [&'static str]| Symptom { messages, is_noticed: true };
     let possible = |messages: &'static [&'static str]| Symptom { messages, is_noticed: false };
     match seen.name {
-        Title::TwoLeaders if part == Part::A => noticed(&[TWO_LEADERS]),
+        Title::TwoLeaders if part == LabPart::A => noticed(&[TWO_LEADERS]),
         // Only some tests ask who leads. The others see what two leaders do to the log.
         Title::TwoLeaders => noticed(&[TWO_LEADERS, OTHER_COMMAND]),
         Title::ApplyOutOfOrder => noticed(&[OUT_OF_ORDER]),
@@ -50,13 +50,13 @@ pub fn symptom(bug: &BugReport, part: Part) -> Symptom {
         Title::NeedlessElections => possible(&["term changed too often", NO_AGREEMENT]),
         // Most tests start another command sooner or later, which hides this.
         Title::LateApply => possible(&[NO_AGREEMENT]),
-        _ if seen.rule == Some(MonitorRule::Progress) && part == Part::A => {
+        _ if seen.rule == Some(MonitorRule::Progress) && part == LabPart::A => {
             noticed(&[NO_LEADER, "servers disagree on term"])
         }
         _ if bug.stall.is_some_and(StallKind::has_leader) => noticed(&[NO_AGREEMENT]),
         _ if seen.rule == Some(MonitorRule::Progress) => noticed(&[NO_AGREEMENT, NO_LEADER]),
         _ if bug.severity != Severity::Latent => noticed(&[]),
-        _ if part == Part::A => possible(&[TWO_LEADERS]),
+        _ if part == LabPart::A => possible(&[TWO_LEADERS]),
         Title::TwoVotes
         | Title::NoMajority
         | Title::TermFalls

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::engine::process::{Failure, Output, Step};
+use crate::engine::process::{Failure, Output, ProcessStep};
 use crate::engine::traffic::STORM;
 use crate::observe::variables::Meaning;
 use crate::observe::visibility::Need;
@@ -17,7 +17,7 @@ use crate::schedules::protocol::Protocol;
 use crate::schedules::schedule::empty_test;
 use crate::schedules::trial::Purpose;
 
-use super::profile::{BaselineRun, Part, Profile, Variables};
+use super::profile::{BaselineRun, LabPart, Profile, Variables};
 use super::report::Report;
 use super::settings::Lab;
 
@@ -41,7 +41,7 @@ fn reported(reports: &[Reports], no_end: Option<i64>) -> Vec<FindingReport> {
 fn fed(reports: &[Reports], no_end: Option<i64>) -> Run {
     let variables = Meaning::ALL.map(|meaning| (meaning, meaning.name().into())).into();
     let profile = Profile {
-        part: Part::D,
+        part: LabPart::D,
         variables,
         sees_votes: true,
         sees_acceptances: Some(true),
@@ -419,7 +419,7 @@ fn a_missing_field_switches_off_only_the_rules_that_need_it() {
     let is_on = |missing: Meaning, rule: MonitorRule| {
         let known = Meaning::ALL.into_iter().filter(|&meaning| meaning != missing);
         let variables = known.map(|meaning| (meaning, String::new())).collect();
-        rule.is_on(&Profile { variables, ..Profile::default() }.visibility(Part::D, false))
+        rule.is_on(&Profile { variables, ..Profile::default() }.visibility(LabPart::D, false))
     };
     assert!(is_on(Meaning::Role, MonitorRule::CommitOnlyCurrentTerm));
     assert!(is_on(Meaning::Term, MonitorRule::CommitOnMajority));
@@ -448,11 +448,11 @@ fn slots_after_the_end_that_a_field_names_are_not_held_against_a_log() {
 
 #[test]
 fn a_schedule_has_only_the_faults_of_its_part() {
-    for (nth, part) in (0..60).flat_map(|nth| [Part::A, Part::B, Part::D].map(|part| (nth, part))) {
+    for (nth, part) in (0..60).flat_map(|nth| [LabPart::A, LabPart::B, LabPart::D].map(|part| (nth, part))) {
         let mut lab = Lab { part: Some(part), ..Lab::default() };
         let text = format!("{:?}", lab.draw(nth, &[], None).plan(Purpose::Search));
-        assert!(part == Part::D || !text.contains("crash") && lab.snapshot_every == 0, "{text}");
-        assert!(part > Part::A || !text.contains("\"request\")"), "{text}");
+        assert!(part == LabPart::D || !text.contains("crash") && lab.snapshot_every == 0, "{text}");
+        assert!(part > LabPart::A || !text.contains("\"request\")"), "{text}");
     }
 }
 
@@ -462,12 +462,12 @@ fn a_storm_ends_a_schedule_but_not_free_play() {
     let place = json!({"place": {"id": 0, "lines": [{"file": "raft.go", "line": 7}]}});
     for (faults_end, ends) in [(Some(1_000_000), true), (None, false)] {
         let setup = RunSetup { test: r#"{"replicas": 3}"#.into(), ..RunSetup::default() };
-        let lab = Lab { part: Some(Part::A), faults_end, ..Lab::default() };
+        let lab = Lab { part: Some(LabPart::A), faults_end, ..Lab::default() };
         let mut run = lab.run(&setup, false).unwrap();
         assert!(run.next(Micros::NEVER, |_| false).is_some());
         let mut output = vec![Output::Report { text: call.to_string() }; STORM as usize];
         output.insert(0, Output::Report { text: place.to_string() });
-        run.took(Step { output, ..Step::default() });
+        run.took(ProcessStep { output, ..ProcessStep::default() });
         let name = run.observer.first_finding().map(|finding| finding.report(&run.observer.names).name);
         assert_eq!((run.is_over, name), (ends, ends.then_some(Title::Storm)));
         let line = run.observer.first_finding().and_then(|finding| Some(finding.place.as_ref()?.line));

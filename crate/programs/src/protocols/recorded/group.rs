@@ -11,7 +11,7 @@ use crate::json::{Json, to_json};
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
 use crate::observe::visibility::Visibility;
-use crate::protocols::mit::{LabAdapter, Part, Profile, Report, number_of};
+use crate::protocols::mit::{LabAdapter, LabPart, Profile, Report, number_of};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::actions::ActionLine;
 use crate::report::evidence::{Evidence, Numbered, Past, Reader};
@@ -156,11 +156,12 @@ impl Group {
             replicas: (0..peers).map(|peer| format!("Peer {peer}")).collect(),
             clients: vec!["Clerk".into()],
         };
-        let visibility =
-            profile.as_ref().map_or_else(Visibility::default, |profile| profile.visibility(Part::D, false));
+        let visibility = profile
+            .as_ref()
+            .map_or_else(Visibility::default, |profile| profile.visibility(LabPart::D, false));
         let mut observer = Observer::new(names, visibility, is_shown);
         observer.activity.span = LONGEST_WAIT;
-        let mut lab = LabAdapter::new(peers as u8, Part::D, 0, profile, is_shown);
+        let mut lab = LabAdapter::new(peers as u8, LabPart::D, 0, profile, is_shown);
         lab.inspector.placement.is_lost = survey.has_unknown_snapshots;
         Self {
             servers,

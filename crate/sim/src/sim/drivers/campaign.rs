@@ -28,8 +28,8 @@ const LONGEST_DELIVERY: Micros = Micros(1_000_000);
 /// What the caller does next. The first two are the actions of these names, on the candidate.
 #[derive(Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), serde(rename = "CampaignStep"))]
-pub enum Step {
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum CampaignStep {
     /// Fire the candidate's election timer.
     TimeOut,
     /// Ask the leader to hand over to the candidate.
@@ -99,7 +99,7 @@ impl Campaign {
     }
 
     /// What to do now, if the candidate has not won.
-    pub fn next_step(&mut self, cluster: &Cluster, now: Micros) -> Step {
+    pub fn next_step(&mut self, cluster: &Cluster, now: Micros) -> CampaignStep {
         let replica = &cluster.replicas()[self.candidate.index()];
         let Some(node) = replica.node() else { return self.give_up("it is down. Restart it first") };
         if replica.is_paused() {
@@ -143,33 +143,33 @@ impl Campaign {
             Some(Obstacle::LiveLeader(leader))
                 if leader.transfer_target().is_none() && leader.accepts_changes() =>
             {
-                self.attempt(Step::Transfer)
+                self.attempt(CampaignStep::Transfer)
             }
             Some(Obstacle::RecentLeader(remaining)) => self.wait(now, remaining),
             Some(Obstacle::Lasting(reason)) if self.attempts == 0 => {
                 self.hopeless = Some(reason);
-                self.attempt(Step::TimeOut)
+                self.attempt(CampaignStep::TimeOut)
             }
             // A leader that has won in the candidate's place may still bring its log up to date.
             Some(_) => self.wait(now, CHECK_INTERVAL),
             // A leader ignores its timer, so a replaced one must first hear of the new term.
             None if node.role() == Role::Leader => self.wait(now, CHECK_INTERVAL),
-            None => self.attempt(Step::TimeOut),
+            None => self.attempt(CampaignStep::TimeOut),
         }
     }
 
-    const fn attempt(&mut self, step: Step) -> Step {
+    const fn attempt(&mut self, step: CampaignStep) -> CampaignStep {
         self.attempts += 1;
         self.has_waited_for_entries = false;
         step
     }
 
-    fn wait(&self, now: Micros, duration: Micros) -> Step {
-        Step::Wait { until: now.after(duration.max(Micros(1))).min(self.deadline).0 }
+    fn wait(&self, now: Micros, duration: Micros) -> CampaignStep {
+        CampaignStep::Wait { until: now.after(duration.max(Micros(1))).min(self.deadline).0 }
     }
 
-    fn give_up(&self, reason: &str) -> Step {
-        Step::GiveUp { reason: format!("{} cannot be elected: {reason}", self.candidate) }
+    fn give_up(&self, reason: &str) -> CampaignStep {
+        CampaignStep::GiveUp { reason: format!("{} cannot be elected: {reason}", self.candidate) }
     }
 }
 
