@@ -1,4 +1,7 @@
-/** Stores the open exercise's draft as the student works, and follows the changes that other tabs make to it. */
+/**
+ * Keeps the open exercise and its stored draft in step. The first effect saves the draft as the student works. The
+ * second reloads the exercise when another tab changes the draft, or another student takes over.
+ */
 import { batch, computed, effect, untracked } from '@preact/signals';
 import { playing } from '../../state/run/run';
 import { exercise, studentName, type CurrentExercise } from '../state/current';
@@ -9,64 +12,71 @@ import { awaitsName, isForCurrentStudent, ownerFor, taskOf } from '../exercise/o
 import { isOpening } from '../exercise/stage';
 import { storeDraft, storedDraft, workIn, type ExerciseDraft } from './exercise-draft';
 
-/** An author's preview has no draft. */
-const tracked = computed(() => (isOpening.value || exercise.value?.back ? null : exercise.value));
+/** Null while an exercise is opening, and for an author's preview (which has `back`), because that has no draft. */
+const trackedExercise = computed(() => (isOpening.value || exercise.value?.back ? null : exercise.value));
 
 /** Changes if the name or the owner does, or any tab's work on the exercise. */
-const shared = computed(
+const storedState = computed(
   () =>
-    tracked.value &&
-    `${studentName.value} ${ownerFor(tracked.value)} ${workIn(storedDraft(taskOf(tracked.value)))}`,
+    trackedExercise.value &&
+    `${studentName.value} ${ownerFor(trackedExercise.value)} ${workIn(storedDraft(taskOf(trackedExercise.value)))}`,
 );
 
 /** The draft on screen. The time of a playing run is stored only once it stops or is left. */
 let latest: { at: CurrentExercise; draft: ExerciseDraft } | null = null;
 
-/** This tab's draft when it was last stored. An idle tab must not move another tab's run back. */
-let written = '';
+/** The draft that this tab last stored. It is not stored again, or an idle tab would undo another tab's progress. */
+let lastSavedText = '';
 
 function save(): void {
   if (latest === null) return;
   const { at, draft } = latest;
   const text = JSON.stringify(draft);
-  if (text === written || isDraftStale(at)) return;
+  if (text === lastSavedText || isDraftStale(at)) return;
 
-  written = text;
+  lastSavedText = text;
   seenWork.set(at, workIn(draft));
   batch(() => storeDraft(taskOf(at), draft));
 }
 
-/** The stage reports a new action before its frame. A tab that stopped short of it would undo it with its next one. */
+/**
+ * Moves the draft's time up to its last action. A new action arrives before the frame that shows it, so the time may
+ * lag. Another tab would then open the run before that action, and the next action there would replace it.
+ */
 function afterLastAction(draft: ExerciseDraft): ExerciseDraft {
   const lastMs = draft.actions?.at(-1)?.at_ms ?? 0;
   return { ...draft, until_ms: Math.max(draft.until_ms ?? 0, lastMs) };
 }
 
 effect(() => {
-  const at = tracked.value;
-  const isAnother = latest?.at !== at;
-  if (isAnother) untracked(save);
+  const at = trackedExercise.value;
+  const hasSwitched = latest?.at !== at;
+
+  // `latest` still holds the draft of the exercise that the student has just left.
+  if (hasSwitched) untracked(save);
 
   latest = at && !awaitsName(at) ? { at, draft: currentDraft(at) } : null;
   if (latest === null) return;
 
   const isEdited = workIn(latest.draft) !== seenWork.get(latest.at);
-  if (isAnother) written = isEdited ? '' : JSON.stringify(latest.draft);
+  if (hasSwitched) lastSavedText = isEdited ? '' : JSON.stringify(latest.draft);
   else if (isEdited && actsOnRun(latest.at)) latest.draft = afterLastAction(latest.draft);
+
+  // While the run plays, its time changes with every frame, so only an edit is saved.
   if (!playing.value || isEdited) untracked(save);
 });
 
 /** If reloading fails, the same change is not tried again. */
-let attempt: { at: CurrentExercise; change: string | null } | null = null;
+let lastReload: { at: CurrentExercise; change: string | null } | null = null;
 
 effect(() => {
-  const at = tracked.value;
-  const change = shared.value;
-  if (at === null || (attempt?.at === at && attempt.change === change)) return;
+  const at = trackedExercise.value;
+  const change = storedState.value;
+  if (at === null || (lastReload?.at === at && lastReload.change === change)) return;
 
   untracked(() => {
     if (isForCurrentStudent(at) && !isDraftStale(at)) return;
-    attempt = { at, change };
+    lastReload = { at, change };
     void reloadExercise(at);
   });
 });

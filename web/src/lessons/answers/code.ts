@@ -1,6 +1,6 @@
 /**
- * A coding step in the store. The editor keeps the draft. The answer is the code that last passed Check, and until
- * there is one, the draft is submitted.
+ * Stores and reads a student's answer to a coding step. The answer is the code that last passed Check. The draft is the
+ * latest code, which the editor stores. Until some code has passed, the submission contains the draft.
  */
 import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
 import type { Program } from '../../files/program';
@@ -41,7 +41,7 @@ export function codeAnswer({ id, version }: CodeTask, { main, files }: Program, 
 
 export function storePassedCode(task: CodeTask, code: Program): void {
   storeUnlessWorse(task, codeAnswer(task, code, true));
-  // Code that passed in release 1.0 is older, and must not replace this.
+  // Mark what passed in release 1.0 as already copied, so that `migrateCode` cannot replace this newer code with it.
   updateRecord(task, { migrated: readWork(passedKey(task)) });
 }
 
@@ -53,7 +53,7 @@ export function migrateCode(task: CodeTask, code: Program): void {
   if (passed === digestOfCode(code) && passed !== recordOf(task).migrated) storePassedCode(task, code);
 }
 
-/** The editor dates code by its arrival, which would make an old file look new. */
+/** Stores the date of code from a dropped file. The editor uses the time of the drop, which makes old code look new. */
 export function keepDateOfCode(task: CodeTask, code: Program, at: number | undefined): void {
   writeWork(draftKey(task), JSON.stringify({ code: digestOfCode(code), at }), { asksBeforeClosing: false });
 }
@@ -82,12 +82,15 @@ export async function codeOf(task: CodeTask, inEditor?: Program): Promise<StepCo
   const draft = inEditor ?? latest ?? null;
   if (draft !== null) migrateCode(task, draft);
 
-  // Storing the record shows that its owner has work, and keeps inherited code apart from later practice.
-  if (assignmentOf(task.owner) !== '' && (draft ?? answerOf(task)) !== null) updateRecord(task, {});
+  // An empty update stores the task's record as it is. That shows that the student has work in this assignment. It
+  // also copies an answer inherited from an earlier release, so that later practice outside cannot change it.
+  const isInAssignment = assignmentOf(task.owner) !== '';
+  if (isInAssignment && (draft ?? answerOf(task)) !== null) updateRecord(task, {});
 
   const answer = answerOf(task);
   const read = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
   const passed = read !== null && 'files' in read ? read : null;
+
   const isEdited = draft !== null && passed !== null && digestOfCode(draft) !== digestOfCode(passed);
   const isOutdated = passed !== null && passed.version !== task.version;
   const draftAt = latest ? dateOfCode(task, latest) : undefined;

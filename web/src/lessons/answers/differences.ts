@@ -1,4 +1,7 @@
-/** Where a dropped submission and this browser disagree. Nothing changes until the student has chosen. */
+/**
+ * A difference is an answer or a draft that exists in two versions: one in this browser, and one in a file that the
+ * student has dropped. The page suggests one version, but nothing changes until the student has chosen.
+ */
 import { signal } from '@preact/signals';
 import { rereadWork } from '../../state/browser/saved-work';
 import type { Owner } from './owner';
@@ -17,15 +20,17 @@ export interface Difference extends Record<Side, Version> {
   takeFile(): Promise<void> | void;
 }
 
-const open = signal<readonly Difference[]>([]);
+const unsettled = signal<readonly Difference[]>([]);
 
-export const differencesOf = (owner: Owner): Difference[] => open.value.filter((one) => one.owner === owner);
+export const differencesOf = (owner: Owner): Difference[] =>
+  unsettled.value.filter((one) => one.owner === owner);
 
-/** If several files differ in one task, the student compares the one that we would suggest. */
+/** Each title has at most one difference. If several files differ from the browser, the best version is offered. */
 export function addDifference(added: Difference): void {
-  const rival = differencesOf(added.owner).find(({ title }) => title === added.title);
-  if (rival && suggestionFor({ browser: rival.file, file: added.file }).side === 'browser') return;
-  open.value = [...open.peek().filter((one) => one !== rival), added];
+  const existing = differencesOf(added.owner).find(({ title }) => title === added.title);
+  // Compare the two files, with the earlier one in the browser's place.
+  if (existing && suggestionFor({ browser: existing.file, file: added.file }).side === 'browser') return;
+  unsettled.value = [...unsettled.peek().filter((one) => one !== existing), added];
 }
 
 interface Suggestion {
@@ -33,7 +38,7 @@ interface Suggestion {
   reason?: 'newer' | 'more complete';
 }
 
-/** A clock may be wrong, so a date only suggests. Work without a date is from an earlier release. */
+/** Suggests the higher score, or else the later date. Undated work is from an earlier release, so it is older. */
 export function suggestionFor({ browser, file }: Record<Side, Version>): Suggestion {
   if (browser.score !== file.score)
     return { side: file.score > browser.score ? 'file' : 'browser', reason: 'more complete' };
@@ -49,7 +54,7 @@ export async function settleDifferences(owner: Owner, sideOf: (one: Difference) 
     if (sideOf(difference) === 'file') await difference.takeFile();
   }
 
-  open.value = open.peek().filter((one) => !settled.includes(one));
-  // The list must look up the code again, which the editor stores.
+  unsettled.value = unsettled.peek().filter((one) => !settled.includes(one));
+  // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
 }

@@ -1,6 +1,9 @@
 /**
- * Each version of a task has its own record. After a teacher's edit, this replays the answers to the other versions,
- * and the core decides which of them still count. Their records stay, because the student may open the old link again.
+ * Carries a student's answers over when the teacher edits a task.
+ *
+ * Each version of a task has its own record in the browser's storage, so the new version starts without an answer.
+ * The core grades each earlier answer against the new version. If it accepts the answer, the new record gets a copy.
+ * If not, the answer is stored as outdated. The old records stay, because the student may open the old link again.
  */
 import { idsOfTasks, nameOf } from '../../share/assignment';
 import { digest } from '../../share/digest';
@@ -22,22 +25,23 @@ export function isAnswerTo(task: Answerable, text: string): boolean {
   const id = String(objectIn(text)['exercise']);
   if (id === idOf(task)) return true;
 
-  // The ID of a generated set changes with its size and difficulty.
+  // The ID of a generated set of puzzles changes with its size and difficulty. So a set on the same subject counts as
+  // an earlier version, unless the assignment still has it as a task of its own.
   const set = generatedSetOf(id);
   const assignment = currentAssignment.peek();
   if (!set || !assignment || idsOfTasks(assignment).includes(id)) return false;
   return set.subject === generatedSetOf(task.exercise)?.subject;
 }
 
-/** Of two answers that look equally good, the student meant the later one. */
-function beats(one: Answer, other: Answer | null): boolean {
+/** The higher score wins. With equal scores, the later answer does. */
+function isBetter(one: Answer, other: Answer | null): boolean {
   if (other === null) return true;
   if (one.score !== other.score) return one.score > other.score;
   return (one.at ?? 0) > (other.at ?? 0);
 }
 
 export function storeOutdated(task: Answerable, answer: Answer): void {
-  if (beats(answer, recordOf(task).outdated)) updateRecord(task, { outdated: answer });
+  if (isBetter(answer, recordOf(task).outdated)) updateRecord(task, { outdated: answer });
 }
 
 /** The answers to the task's other versions, with the keys of their records. */
@@ -64,30 +68,32 @@ export async function adoptEarlierAnswers(task: Answerable): Promise<void> {
   for (const { earlier, key } of earlierRecords(task)) await adopt(task, earlier, key);
 }
 
+/** Grades one earlier answer against this version of the task. `key` is the key of the record that it comes from. */
 async function adopt(task: Answerable, earlier: Answer, key: string): Promise<void> {
-  const mark = digest(earlier.text);
-  const isKnown = (): boolean => recordOf(task).replayed.includes(mark);
-  if (isKnown()) return;
+  const answerDigest = digest(earlier.text);
+  const wasReplayed = (): boolean => recordOf(task).replayed.includes(answerDigest);
+  if (wasReplayed()) return;
 
   const judged = await judgeAnswer(task, earlier.text);
   // Meanwhile, another tab may have done the same, or removed the student.
-  if (isKnown() || readWork(key) === null) return;
+  if (wasReplayed() || readWork(key) === null) return;
 
   const before = answerOf(task);
   const replayed = scored(task, earlier.text, judged);
   if (replayed && judged?.exercise === idOf(task)) {
     const answer = { ...earlier, score: replayed.score };
-    if (beats(answer, before)) replaceAnswer(task, answer);
+    if (isBetter(answer, before)) replaceAnswer(task, answer);
     if (answer.score === 1 && !hidesRule(task)) solve(task);
   } else {
     storeOutdated(task, earlier);
   }
 
+  // The best run may come from one version, and the latest answer to a question from another.
   const best = answerOf(task);
   if (best && questionIdsOf(task).length > 0) {
     updateRecord(task, { answer: withLatestGiven(best, [...earlierAnswers(task), before ?? best]) });
   }
 
   // If the core has failed, the next call tries again.
-  if (judged !== null) updateRecord(task, { replayed: [...recordOf(task).replayed, mark] });
+  if (judged !== null) updateRecord(task, { replayed: [...recordOf(task).replayed, answerDigest] });
 }

@@ -1,6 +1,7 @@
 /**
- * The draft of an exercise on the stage. It has the keys of a submission file, so an answer opens like a draft.
- * It never holds the scenario, which names the missing rule of a bug hunt.
+ * Stores and reads an exercise's draft: the student's work in progress, which may differ from the submitted answer.
+ * A draft has the same JSON keys as an answer's file, so the page can open either one in the same way.
+ * A draft never holds the scenario, because that would reveal the missing rule of a bug hunt.
  */
 import type { TimedAction, Tuned } from '../../engine/protocol/exercise-protocol';
 import { readStorage } from '../../state/browser/storage';
@@ -82,7 +83,8 @@ export function storeDraft(task: Answerable, draft: ExerciseDraft, changedAt = D
   const options = { asksBeforeClosing: !isKnown && !draft.blank };
   const isStored = writeWork(key, text, options);
 
-  // A full storage must not keep a prediction unlocked after its run has been seen. Removing always works.
+  // If the storage is full, the old draft would let the student answer a prediction after seeing its run. So remove
+  // that draft, which always works, and try again.
   if (!isStored && draft.revealed) {
     writeWork(key, null);
     writeWork(key, text, options);

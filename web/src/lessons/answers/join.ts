@@ -1,4 +1,9 @@
-/** Adds one task of a dropped submission to its owner's record. What the record lacks is taken, and the rest is asked. */
+/**
+ * Merges one task from a dropped file (a submission or a progress file) into the student's work in this browser.
+ *
+ * If only the file has an answer or a draft, the browser takes it. If both have one and they differ, the task gets a
+ * difference: a question for the student, whose `takeFile` runs only if she chooses the file's version.
+ */
 import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import type { AssignmentStep } from '../../share/assignment';
@@ -21,7 +26,7 @@ import { answerFor, showResponse, submittedResponse, whatIfDraftOf } from './wha
 
 const versionAt = (at: number | null | undefined, score = 0): Version => ({ at: at ?? undefined, score });
 
-/** Whether the draft has work that exists nowhere else. */
+/** Whether the draft has work that the stored answer lacks, so that replacing the draft would lose it. */
 export function hasOwnDraft(task: Answerable): boolean {
   if (task.kind === 'what-if') return !isSameJson(whatIfDraftOf(task).response, submittedResponse(task));
 
@@ -56,6 +61,7 @@ export function joinAnswer(task: Answerable, title: string, answer: Answer): voi
   }
 }
 
+/** Stores the file's answer. It becomes the draft too, unless the draft has work of its own. */
 function takeAnswer(task: Answerable, answer: Answer): void {
   const keepsDraft = hasOwnDraft(task);
   replaceAnswer(task, answer);
@@ -70,10 +76,12 @@ function takeAnswer(task: Answerable, answer: Answer): void {
   if (draft !== null && !keepsDraft) storeDraft(task, draft);
 }
 
-/** A student may play the goal on a laptop and write on a phone, so the run and each question are joined separately. */
+/** Merges the run and each question separately: a student may do the run on a laptop, and type answers on a phone. */
 function joinQuestions(task: Answerable, title: string, here: Answer, dropped: Answer): void {
   const ours = givenIn(here.text);
   const theirs = givenIn(dropped.text);
+
+  // The score is only the run's. Take the better run, but keep this browser's answers to the questions.
   if (dropped.score > here.score)
     takeAnswer(task, { ...dropped, text: withGiven(dropped.text, ours), at: here.at });
 
@@ -126,7 +134,7 @@ function joinPuzzles(task: Answerable, title: string, { text, at, dates }: Answe
   }
 }
 
-/** An open prediction stays in its browser, or a student could watch its run there and then answer it elsewhere. */
+/** A prediction's draft must not move to another browser, or a student could watch its run here and answer there. */
 export const hasPortableDraft = ({ kind }: Answerable): boolean => kind !== 'predict' && kind !== 'puzzles';
 
 export async function joinDraft(task: Answerable, title: string, extras: TaskExtras): Promise<void> {
@@ -147,7 +155,7 @@ export async function joinDraft(task: Answerable, title: string, extras: TaskExt
   });
 }
 
-/** Null if the file has no draft, a damaged one, or the one that is here. */
+/** Returns a function that stores the file's draft. Null if that draft is missing, damaged, or already here. */
 async function draftLoader(task: Answerable, { draft, draftAt }: TaskExtras): Promise<(() => void) | null> {
   if (task.kind === 'what-if') {
     const { response } = objectIn(draft);
@@ -169,7 +177,10 @@ export interface DroppedCode extends TaskExtras {
 
 const isSameCode = (one: Program, other: Program): boolean => digestOfCode(one) === digestOfCode(other);
 
-/** The editor keeps every version of the code, so no choice here deletes any. */
+/**
+ * Merges the two parts of a coding step separately: the code that passed Check, and the draft in the editor.
+ * The editor keeps every version of the code, so no choice here deletes any.
+ */
 export async function joinCode(task: CodeTask, title: string, dropped: DroppedCode): Promise<void> {
   const { step, text, code, at, draftAt = at } = dropped;
   const { owner } = task;
@@ -178,6 +189,8 @@ export async function joinCode(task: CodeTask, title: string, dropped: DroppedCo
   const edited = readCodeSubmission(dropped.draft ?? '');
   const draft = 'files' in edited ? edited : code;
   const hasPassed = code.ofFile?.['checked'] === digestOfCode(code);
+
+  // If neither side has edits beyond its passed code, the draft follows that code and needs no question of its own.
   const hasEdits = !hasPassed || draft !== code || here.passed === null || here.isEdited;
 
   async function takeDraft(): Promise<void> {
@@ -191,20 +204,19 @@ export async function joinCode(task: CodeTask, title: string, dropped: DroppedCo
     if (!hasEdits) await takeDraft();
   }
 
-  if (hasPassed && here.passed === null) {
-    await takePassed();
-  } else if (
-    hasPassed &&
-    here.passed &&
-    !(isSameCode(here.passed, code) && here.passed.version === code.version)
-  ) {
-    addDifference({
-      owner,
-      title,
-      browser: versionAt(answerOf(task)?.at, Number(!here.isOutdated)),
-      file: versionAt(at, Number(code.version === task.version)),
-      takeFile: takePassed,
-    });
+  if (hasPassed) {
+    if (here.passed === null) {
+      await takePassed();
+    } else if (!isSameCode(here.passed, code) || here.passed.version !== code.version) {
+      // Code scores 1 only if it passed the step's current version, so the page suggests that code.
+      addDifference({
+        owner,
+        title,
+        browser: versionAt(answerOf(task)?.at, here.isOutdated ? 0 : 1),
+        file: versionAt(at, code.version === task.version ? 1 : 0),
+        takeFile: takePassed,
+      });
+    }
   }
 
   if (here.draft === null) {

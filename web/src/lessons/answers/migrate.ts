@@ -1,4 +1,13 @@
-/** Copies the answers of earlier releases into a record. Their keys stay, and an old tab may still write to them. */
+/**
+ * Copies a task's answer from where earlier releases stored it into today's record:
+ *
+ * 1. Release 1.0 stored it under the legacy key.
+ * 2. Release 1.1 stored it in the original record, which all assignments shared.
+ * 3. Today, each student has a record in each assignment.
+ *
+ * The old keys stay, and a tab with an old release may still write to them. So a record's field `migrated` remembers
+ * what was last copied. Below, `ours` is the answer in the record that gets the copy.
+ */
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { adoptEarlierAnswers } from './edited';
 import { ORIGINAL_OWNER } from './owner';
@@ -8,7 +17,7 @@ import { judgeAnswer, scored } from './score';
 import { answerIn, answerOf, originalOf, recordOf, updateRecord, type Answer } from './store';
 import { draftKey, legacyKey, type Answerable } from './task';
 
-/** Await this before comparing with a task's answer. In an effect, it also follows a tab of an earlier release. */
+/** Await this before comparing with a task's answer. An effect that calls it runs again when an old tab writes. */
 export async function migrate(task: Answerable): Promise<void> {
   await migrateReleases(task);
   await adoptEarlierAnswers(task);
@@ -20,14 +29,14 @@ async function migrateReleases(task: Answerable): Promise<void> {
   const original = originalOf(task);
   if (original === null) return;
 
-  // Subscribes an effect, which stops listening at the first `await`.
+  // This read subscribes the calling effect. It must come here, because an effect tracks no reads after an `await`.
   answerOf(original);
   await migrateLegacyKey(original);
-  inherit(task, original);
+  migrateOriginalRecord(task, original);
   if (task.kind === 'predict') moveDraft(task, original);
 }
 
-/** A prediction's run may be open in only one record: see `readDraft`. */
+/** Moves a prediction's draft. With a copy, a student could watch the run in one record, and answer in the other. */
 function moveDraft(task: Answerable, original: Answerable): void {
   const draft = readWork(draftKey(original));
   if (draft === null || readWork(draftKey(task)) !== null) return;
@@ -45,6 +54,8 @@ async function migrateLegacyKey(task: Answerable): Promise<void> {
   if (task.kind !== 'puzzles' && typeof fields['score'] !== 'number') {
     const judged = await judgeAnswer(task, legacy.text);
     if (judged === null) return;
+
+    // Start over if an old tab has changed the answer during the grading.
     if (readWork(legacyKey(task)) !== stored) return migrateLegacyKey(task);
     legacy = { ...legacy, score: scored(task, legacy.text, judged)?.score ?? legacy.score };
   }
@@ -59,7 +70,7 @@ async function migrateLegacyKey(task: Answerable): Promise<void> {
 }
 
 /** From release 1.1 to the record of one assignment. */
-function inherit(task: Answerable, original: Answerable): void {
+function migrateOriginalRecord(task: Answerable, original: Answerable): void {
   const theirs = answerOf(original);
   const stored = JSON.stringify(theirs);
   const { answer: ours, migrated } = recordOf(task);
@@ -74,6 +85,7 @@ function inherit(task: Answerable, original: Answerable): void {
   if (ours && task.kind === 'puzzles') {
     answer = mergedPuzzles(ours, theirs, migrated);
   } else if (ours) {
+    // The higher score wins. With equal scores, ours stays only if the student has changed it since the last copy.
     const isUntouched = ours.text === objectIn(migrated)['text'];
     const staysOurs = isUntouched ? ours.score > theirs.score : ours.score >= theirs.score;
     if (staysOurs) answer = ours;

@@ -1,22 +1,22 @@
-/** Gives a student her name, and a number that tells her from her namesakes. */
+/** Sets and shows a student's name. Students whose names look the same get numbers: "Ann Lee (1)", "Ann Lee (2)". */
 import { readWork, writeWork } from '../../state/browser/saved-work';
 import { learnerKey, nameOfStudent, renameStudent } from '../../state/learner/student';
 import { addEarlierName } from './earlier-names';
 import { allStudents } from './stored-work';
 import { isSameTypedName, normalizeName } from './task';
 
-/** It is stored once a name is shared, so that it stays when a namesake leaves. */
+/** The number is stored, so that it does not change when another student with the same name is removed. */
 const storedNumberOf = (id: string): number => Number(readWork(learnerKey('namesake-number', id))) || 1;
 
 /** The page shows several spaces as one. */
-const asSeen = (name: string): string => normalizeName(name).replace(/\s+/g, ' ');
+const asDisplayed = (name: string): string => normalizeName(name).replace(/\s+/g, ' ');
 
-/** Everyone whose name looks like this one, with their numbers, in that order. */
-function numbered(name: string): Map<string, number> {
-  const alike = allStudents().filter((id) => asSeen(nameOfStudent(id)) === asSeen(name));
+/** The number of each student whose name looks like this one, by ID. The lowest number comes first. */
+function numbersForName(name: string): Map<string, number> {
+  const alike = allStudents().filter((id) => asDisplayed(nameOfStudent(id)) === asDisplayed(name));
   alike.sort((one, other) => storedNumberOf(one) - storedNumberOf(other));
 
-  // Earlier releases stored no numbers.
+  // Earlier releases stored no numbers, so several students may have the default of 1. They become 1, 2, 3 and so on.
   const numbers = new Map<string, number>();
   let last = 0;
   for (const id of alike) {
@@ -26,11 +26,11 @@ function numbered(name: string): Map<string, number> {
   return numbers;
 }
 
-export const lookAlikesOf = (name: string): string[] => [...numbered(name).keys()];
+export const lookAlikesOf = (name: string): string[] => [...numbersForName(name).keys()];
 
 /** Such as " (2)", or nothing if only this student has her name. */
 export function numberOf(id: string): string {
-  const numbers = numbered(nameOfStudent(id));
+  const numbers = numbersForName(nameOfStudent(id));
   return numbers.size > 1 && numbers.has(id) ? ` (${numbers.get(id)})` : '';
 }
 
@@ -44,8 +44,8 @@ export function giveName(name: string, id: string): void {
   const before = nameOfStudent(id);
   if (before !== '' && !isSameTypedName(before, name)) addEarlierName('corrected', before, id);
 
-  if (asSeen(before) !== asSeen(name)) {
-    const last = Math.max(0, ...numbered(name).values());
+  if (asDisplayed(before) !== asDisplayed(name)) {
+    const last = Math.max(0, ...numbersForName(name).values());
     const number = last === 0 ? null : String(last + 1);
     writeWork(learnerKey('namesake-number', id), number, { asksBeforeClosing: false });
   }

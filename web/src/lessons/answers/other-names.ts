@@ -1,4 +1,7 @@
-/** Finds the answers that a student gave before correcting their name, to tasks that depend on it. */
+/**
+ * Some tasks are generated from the student's name, so their answers are stored by name. An answer given as "Ann Le"
+ * is not in the submission of "Ann Lee". This finds such other names, so that the page can tell the student.
+ */
 import type { Assignment } from '../../share/assignment';
 import { workKeys } from '../../state/browser/saved-work';
 import { answerOf } from './store';
@@ -17,20 +20,21 @@ export function otherNamesIn(assignment: Assignment, studentName: string): strin
 
   const names = new Map<string, string>();
   for (const task of tasks) {
-    for (const student of studentsOf(task, keys)) {
-      if (student === '' || isSameTypedName(student, studentName)) continue;
-      const answer = answerOf({ ...task, studentName: student });
+    for (const name of namesInKeys(task, keys)) {
+      if (name === '' || isSameTypedName(name, studentName)) continue;
+
+      const answer = answerOf({ ...task, studentName: name });
       if (answer === null) continue;
 
       // The key has the name in lower case, and the file has it as typed.
-      names.set(student, studentNameIn(answer.text) ?? student);
+      names.set(name, studentNameIn(answer.text) ?? name);
     }
   }
   return [...names.values()];
 }
 
-/** A key ends with the student's name. */
-function studentsOf(unnamed: Answerable, keys: readonly string[]): string[] {
+/** An answer's key ends with the student's name. So the task's key without a name is a prefix of all the others. */
+function namesInKeys(unnamed: Answerable, keys: readonly string[]): string[] {
   const prefixes: string[] = [answerKey(unnamed)];
   if (isHeir(unnamed.owner))
     prefixes.push(answerKey({ ...unnamed, owner: ORIGINAL_OWNER }), legacyKey(unnamed));

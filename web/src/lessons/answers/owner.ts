@@ -1,6 +1,9 @@
 /**
- * All work belongs to one student and one assignment: that pair is its owner, and the work is the owner's record.
- * A task keeps the owner with which it was opened, so a verdict that arrives late cannot reach someone else's record.
+ * All stored work has an owner: one student in one assignment, written as "STUDENT/ASSIGNMENT". The second part is
+ * empty for work outside assignments.
+ *
+ * A task keeps the owner with which it was opened. So if another student takes over while an answer is being graded,
+ * the result is still stored for the student who gave the answer.
  */
 import { identityOf, isDerived } from '../../share/assignment-id';
 import { idsOfTasks, type Assignment } from '../../share/assignment';
@@ -30,6 +33,9 @@ export function ownerOfTask(id: string): Owner {
 export const keyOfOwner = (owner: Owner, name: LearnerName): LearnerKey =>
   learnerKey(name, studentOf(owner), assignmentOf(owner));
 
-/** Earlier releases did not note which assignment an answer was for, so it is offered to all that they could make. */
+/**
+ * Whether this owner inherits the work of `ORIGINAL_OWNER`. Releases up to 1.1 did not store which assignment an answer
+ * was for. So the first student inherits it in every assignment from those releases, which `isDerived` recognizes.
+ */
 export const isHeir = (owner: Owner): boolean =>
   studentOf(owner) === FIRST_STUDENT && isDerived(assignmentOf(owner));

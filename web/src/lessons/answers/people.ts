@@ -1,4 +1,10 @@
-/** What a typed name means, and how a student leaves a shared computer. */
+/**
+ * Lets several students share one browser. Each has a profile: an ID, with a name and work stored under it. Two
+ * students may have the same name, and are then called namesakes.
+ *
+ * A newly typed name may correct the current student's name, or mean that someone else has sat down. This file decides
+ * when the page must ask which it is. It also asks who wrote a dropped file, and switches, adds and removes students.
+ */
 import { batch, signal } from '@preact/signals';
 import { programs } from '../../panels/programs';
 import { randomId } from '../../share/assignment-id';
@@ -21,7 +27,7 @@ import { ORIGINAL_OWNER, studentOf } from './owner';
 import { allLearnerKeys, storedKeysOf } from './stored-work';
 import { isSameTypedName } from './task';
 
-/** A new name that waits for the student to say what it means. */
+/** A typed name, while the page asks whether it belongs to the current student or to someone else. */
 export const pendingName = signal<string | null>(null);
 
 interface AuthorQuestion {
@@ -34,30 +40,31 @@ interface AuthorQuestion {
 /** Asks whether a dropped file and some work in this browser are by the same person. */
 export const authorQuestion = signal<AuthorQuestion | null>(null);
 
+/** Which student in this browser a dropped file belongs to. */
 export type Author =
   | { is: 'known'; id: string }
   /** The file may be by one of these students, or by someone else. */
   | { is: 'unclear'; ids: string[] };
 
-interface Afterward {
-  /** Undefined if the file is by none of them. */
+interface AuthorCallbacks {
+  /** Gets the author's ID, or undefined if none of the students in question wrote the file. */
   answered(author: string | undefined): Promise<void>;
-  /** The student has got another name meanwhile, so the answer was about someone else. */
+  /** Starts over. The student's name changed while the question was open, so the reply was about someone else. */
   again(): Promise<void>;
 }
 
-/** Asks for one student after the other whether a file with the name `inFile` is by her. */
-export function askAboutAuthor(inFile: string, ids: string[], afterward: Afterward): void {
+/** Asks about each student in `ids` in turn, until one is the file's author. `inFile` is the name in the file. */
+export function askAboutAuthor(inFile: string, ids: string[], callbacks: AuthorCallbacks): void {
   const [id, ...others] = ids as [string, ...string[]];
   const name = nameOfStudent(id);
 
   async function reply(isSame: boolean): Promise<void> {
     authorQuestion.value = null;
 
-    if (nameOfStudent(id) !== name) await afterward.again();
-    else if (isSame) await afterward.answered(id);
-    else if (others.length > 0) askAboutAuthor(inFile, others, afterward);
-    else await afterward.answered(undefined);
+    if (nameOfStudent(id) !== name) await callbacks.again();
+    else if (isSame) await callbacks.answered(id);
+    else if (others.length > 0) askAboutAuthor(inFile, others, callbacks);
+    else await callbacks.answered(undefined);
   }
 
   openDialog.value = 'lessons';
@@ -69,7 +76,7 @@ student.subscribe(() => {
   authorQuestion.value = null;
 });
 
-/** The current student comes first. */
+/** The IDs of the students with this name. The current student comes first. */
 export function studentsNamed(name: string): string[] {
   if (name === '') return [];
   return [...new Set([student.peek(), ...lookAlikesOf(name)])].filter((id) =>
@@ -79,23 +86,24 @@ export function studentsNamed(name: string): string[] {
 
 export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
-/** The current student, if she has this name and nothing else yet. */
+/** The current student's ID, if she has this name and no work yet. */
 export function unusedProfileNamed(name: string, hasWork: (id: string) => boolean): string | undefined {
   const id = student.peek();
   return studentNamed(name) === id && !hasWork(id) ? id : undefined;
 }
 
-/** Whether others have this name, and it does not say enough to open their work. */
+/** Whether other students have this name, and the page must ask before it switches to one of them. */
 export function isTakenByOthers(name: string): boolean {
   const namesakes = studentsNamed(name);
   if (namesakes.length === 0 || namesakes.includes(student.peek())) return false;
 
-  // Instead of returning, she may be adding her name, or going back to one that she has had.
+  // Usually, the name means that its student is back. But the current student may mean herself, if she has no name yet
+  // or had this one before.
   const mayBeHers = studentName.peek() === '' || isEarlierName(name, student.peek());
   return namesakes.length > 1 || mayBeHers;
 }
 
-/** Whether this may be someone else, who must not get the work of the current student or of a namesake. */
+/** Whether the name may belong to a new person, who must not get the work of the current student or of a namesake. */
 export function mayBeAnotherPerson(name: string): boolean {
   if (isTakenByOthers(name)) return true;
   return studentName.peek().trim() !== '' && studentNamed(name) === undefined;
@@ -111,7 +119,7 @@ export function acceptName(name: string, id = studentNamed(name) ?? student.peek
   continueAs(id, name);
 }
 
-/** Starts empty, even if someone else has this name. */
+/** Adds a student without any work, even if someone else has this name. */
 export function addStudent(name: string): void {
   continueAs(randomId(), name);
 }
@@ -126,7 +134,10 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
   });
 }
 
-/** Earlier releases left no sign of the first student's programs, and she must be able to return to them. */
+/**
+ * A student without a name is listed only if `localStorage` shows that she has work. Earlier releases noted programs
+ * only in IndexedDB, so note them here too, or she could not return to them.
+ */
 async function noteProgramsOf(id: string): Promise<void> {
   const records = await readAll().catch(() => []);
   if (records.some(({ isOwn, owner = ORIGINAL_OWNER }) => isOwn && studentOf(owner) === id))
@@ -145,7 +156,7 @@ export async function removeStudent(): Promise<boolean> {
 
   const keys = [...storedKeysOf(id), ...allLearnerKeys().filter(({ row }) => row.home === 'check')];
   batch(() => {
-    // First, so that an essay in another tab does not store her marks again.
+    // Switch before deleting. Otherwise, an essay that is open in another tab would store her finished chapters again.
     if (student.peek() === id) switchStudent(randomId());
     for (const { key } of keys) writeWork(key, null);
   });

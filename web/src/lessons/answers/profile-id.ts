@@ -1,6 +1,9 @@
 /**
- * The random ID that a student's files carry. Her ID in this browser cannot serve, because every browser's first
- * student has the same one.
+ * A profile is a student's name and work in one browser. The files that she saves carry the profile's random ID, so
+ * that the page can recognize them as hers. If she works in two browsers, she has two profiles, and can join them.
+ *
+ * The parameter `id` is another ID: the student's in this browser. Files cannot use that one, because it is the same
+ * for the first student of every browser.
  */
 import { randomId } from '../../share/assignment-id';
 import { isProfileId } from '../../share/profile-id';
@@ -22,7 +25,7 @@ export function profileIdsOf(id: string): string[] {
   return [storedProfileId(id) ?? '', ...joined].filter((one) => one !== '');
 }
 
-/** From now on, a file with this ID is hers without a question. */
+/** From now on, the page treats a file with this profile ID as hers, without asking. */
 export function joinProfile(profileId: string, id: string): void {
   const joined = readWork(joinedKey(id))?.split(' ') ?? [];
   if (!joined.includes(profileId))
@@ -37,12 +40,12 @@ export function setProfileId(profileId: string, id = student.peek()): void {
   writeWork(profileIdKey(id), profileId, { asksBeforeClosing: false });
 }
 
-/** Draws the ID when a file first needs it, so a profile from an earlier release gets one too. */
+/** Creates the ID when a file first needs it, so a profile from an earlier release gets one too. */
 export function profileIdOf(id = student.peek()): string {
   const stored = storedProfileId(id);
   if (stored !== undefined) return stored;
 
-  const drawn = randomId();
-  setProfileId(drawn, id);
-  return drawn;
+  const created = randomId();
+  setProfileId(created, id);
+  return created;
 }

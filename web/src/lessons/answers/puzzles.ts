@@ -1,6 +1,6 @@
 /**
- * A set of puzzles, or of cases of "You are the replica", in the store. The latest answer to each one counts. The draft
- * says which one is on screen, and holds the changes to each case that the student has not answered with yet.
+ * Stores the answers to a set of puzzles, or to a set of cases of "You are the replica". The latest answer to each one
+ * counts. The set's draft says which one is on screen, and holds the student's unsubmitted changes to each case.
  */
 import type { PuzzleAnswer, ReplicaAnswer } from '../../engine/pkg/raft_playground';
 import { objectIn, writeWork } from '../../state/browser/saved-work';
@@ -19,7 +19,7 @@ export function withPuzzleAnswers(file: string, answers: readonly (AnyAnswer | n
   return { text: `${JSON.stringify({ ...objectIn(file), answers })}\n`, score: 0 };
 }
 
-/** `blank` is the set's file without answers. Waiting for the core here would let another tab write in between. */
+/** `blank` is the set's file without answers. Awaiting it here would let another tab write after our read. */
 export function answerPuzzle(
   task: Answerable,
   blank: string,

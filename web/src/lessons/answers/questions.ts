@@ -1,6 +1,9 @@
 /**
- * The answers to a teacher's own questions. Each keystroke goes straight into the task's stored answer, beside the best
- * run so far. That answer's score is the run's alone, so a better run can replace a worse one without touching the rest.
+ * Stores what a student types in reply to the questions in a teacher's own task.
+ *
+ * Such a task has one answer file, which holds both the typed answers (`Given`) and the student's best run so far.
+ * Each keystroke updates that file. The stored score counts only the run, so a better run can replace a worse one
+ * while the typed answers stay.
  */
 import { nameOf } from '../../share/assignment';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
@@ -10,7 +13,7 @@ import { keyOfOwner } from './owner';
 import { answerOf, storeIfBetter, updateRecord, type Answer } from './store';
 import type { Answerable } from './task';
 
-/** By the question's ID. */
+/** The answers that the student has given, by the question's ID. */
 export type Given = Readonly<Record<string, string>>;
 
 /** A submitted file may have 200,000 bytes, and the run needs some of them. */
@@ -33,15 +36,15 @@ export function givenIn(file: string | undefined): Given {
   return Object.fromEntries(answers.map(({ question, answer }) => [question, answer]));
 }
 
-/** A file lists all of its questions. `given` may have others, from before the teacher removed them. */
+/** Puts these answers into the file. Skips any whose question the file lacks, as when the teacher has removed it. */
 export function withGiven(file: string, given: Given): string {
   const merged = { ...givenIn(file), ...given };
   const answers = Object.keys(givenIn(file)).map((question) => ({ question, answer: merged[question] }));
   return JSON.stringify({ ...objectIn(file), answers });
 }
 
-/** A file's `asked` has a digest for each question, which changes with its kind, its options, its unit or its version. */
-function versionsIn(file: string): unknown[] {
+/** A digest for each of the file's questions. It changes with the question's kind, options, unit or version. */
+function questionDigestsIn(file: string): unknown[] {
   const { asked } = objectIn(file);
   return Array.isArray(asked) ? asked : [];
 }
@@ -55,24 +58,28 @@ export function replacedQuestions({ exercise }: Answerable, file: string | undef
 
 /** Gives each question its latest answer, which may be in another version of the task than the best run is. */
 export function withLatestGiven(answer: Answer, others: readonly Answer[]): Answer {
-  const wanted = versionsIn(answer.text);
+  const currentDigests = questionDigestsIn(answer.text);
   const oldestFirst = [...others, answer].sort((one, other) => (one.at ?? 0) - (other.at ?? 0));
 
   const given: Record<string, string> = {};
   for (const { text } of oldestFirst) {
-    const versions = versionsIn(text);
+    const digests = questionDigestsIn(text);
     for (const [nth, typed] of (draftIn(text)?.answers ?? []).entries()) {
-      if (typed.answer.trim() && wanted.includes(versions[nth])) given[typed.question] = typed.answer;
+      const isSameQuestion = currentDigests.includes(digests[nth]);
+      if (typed.answer.trim() && isSameQuestion) given[typed.question] = typed.answer;
     }
   }
   return { ...answer, text: withGiven(answer.text, given), at: oldestFirst.at(-1)!.at };
 }
 
-/** Like a draft's key, it ends in an empty name. It has no version, so the text outlasts the teacher's edits. */
+/**
+ * Where texts that are too long are stored. A draft's key ends with a space and a name, which is empty here. The key
+ * has the task's ID but not its version, so the texts survive the teacher's edits.
+ */
 const overlongKey = ({ owner, exercise }: Answerable) =>
   keyOfOwner(owner, `task-draft overlong-${nameOf(exercise)?.id} `);
 
-/** Texts that are past the limit. They stay in the browser until the student has shortened them. */
+/** Typed answers that are too long for the submission. They stay in the browser until the student shortens them. */
 export function overlongOf(task: Answerable): Given {
   const ids = questionIdsOf(task);
   if (ids.length === 0) return {};

@@ -1,9 +1,12 @@
-/** The part of a record that is not graded: its dates and drafts. Graders of every release skip its file. */
+/**
+ * Writes and reads the record file: an extra file in a submission's zip, with each task's dates and draft. The page
+ * uses it when a student continues from the submission. It is not graded, and graders of every release skip it.
+ */
 import { objectIn } from '../../state/browser/saved-work';
 import { dateIn, datesIn, type Answer } from './store';
 
 export interface TaskExtras extends Pick<Answer, 'at' | 'dates'> {
-  /** As it is stored, or for code, a file like the answer's. */
+  /** The draft's text from the browser's storage. For code, it has the same format as the answer's file. */
   draft?: string | undefined;
   draftAt?: number | undefined;
   /** What the student's outdated answer scored before the task was edited. */

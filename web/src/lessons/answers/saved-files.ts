@@ -1,4 +1,4 @@
-/** The submissions that a student has saved, and the reminder to save again once an answer changes. */
+/** Remembers what each saved submission contains, and reminds the student to save again if an answer changes. */
 import { computed, signal, untracked } from '@preact/signals';
 import { dismiss, notices, notify } from '../../state/browser/notices';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
@@ -33,11 +33,11 @@ export function savedContentOf(key: string): SavedContent | null {
 interface SavedFile {
   /** Reads signals. False while another student or other work is open. */
   isOutdated(): boolean;
-  /** Looks at the editor's code, which no signal of the playground follows. */
+  /** Compares the editor's code with the file's. This needs a call, because no signal changes when the code does. */
   compareCode?(): Promise<void>;
 }
 
-/** The key is an assignment's owner, or else it names a single task. */
+/** For an assignment's file, the key is "STUDENT/ASSIGNMENT". For a single task's file, it is its `answerKey`. */
 const savedFiles = signal<ReadonlyMap<string, SavedFile>>(new Map());
 
 export function watchSavedFile(key: string, file: SavedFile): void {
@@ -50,16 +50,18 @@ export function compareSavedCode(): void {
   for (const file of savedFiles.peek().values()) void untracked(() => file.compareCode?.());
 }
 
+/** A string and not a list, so that subscribers run only when the keys change. */
 const outdatedKeys = computed(() => [...savedFiles.value.keys()].filter(isFileOutdated).join());
-let reminder = 0;
+let reminderId = 0;
 
-// The student may change an answer far from the button that saves it.
+// The reminder is a notice, because the button that saves may be out of sight when the student changes an answer.
 outdatedKeys.subscribe((keys) => {
-  dismiss(reminder);
+  dismiss(reminderId);
   if (keys === '') return;
 
+  // A notice that still says "Submit the newest file" would contradict the reminder.
   for (const { id, text } of notices.peek()) {
     if (text.includes(SUBMIT_NEWEST)) dismiss(id);
   }
-  reminder = notify(SAVE_AGAIN);
+  reminderId = notify(SAVE_AGAIN);
 });

@@ -1,6 +1,7 @@
 /**
- * The part of the core's verdict that a student may see. Nothing else is stored or compared, so neither a label nor
- * a question nor the choice between two answers can give a hidden answer away.
+ * Grades an answer, and turns the result into a score from 0 to 1 that counts only what a student may see. The page
+ * stores and compares nothing else. Otherwise, a label such as "Solved", or a warning that a new answer is worse,
+ * would reveal the right answer to a task that only the teacher may grade.
  */
 import type { Judgement } from '../../engine/protocol/exercise-protocol';
 import { objectIn } from '../../state/browser/saved-work';
@@ -8,7 +9,10 @@ import { examine } from '../exercise/examiner';
 import type { Answer } from './store';
 import { hidesRule, type Answerable } from './task';
 
-/** The stages of a bug hunt whose rule only the teacher judges. A later stage never earns fewer points. */
+/**
+ * The stages of a bug hunt whose missing rule is hidden. A later stage never earns fewer points. `breaksAnyRaft` is a
+ * run that breaks correct Raft too, and `namesRule` means that the student has named a rule, right or wrong.
+ */
 export const HUNT_SCORES = { nothing: 0, breaksAnyRaft: 0.25, showsBug: 0.5, namesRule: 1 } as const;
 
 export function judgeAnswer({ exercise, key = '' }: Answerable, text: string): Promise<Judgement | null> {
@@ -23,6 +27,7 @@ export function scored(task: Answerable, text: string, judged: Judgement | null)
 }
 
 function visibleScore(task: Answerable, text: string, { parts, score, items }: Judgement): number {
+  // Students do not learn which puzzles they got right.
   if (task.kind === 'puzzles') return 0;
 
   if (task.kind === 'what-if') {
@@ -30,6 +35,7 @@ function visibleScore(task: Answerable, text: string, { parts, score, items }: J
     return losesData?.met ? 1 : 0;
   }
 
+  // In a task with a teacher's questions, only the goal of the run counts.
   if (items?.length) return items.find(({ kind }) => kind === 'goal')?.share ?? 0;
   if (!hidesRule(task)) return score;
 

@@ -1,4 +1,9 @@
-/** The answer that each task contributes to the submission, and the rules for replacing it. */
+/**
+ * Stores the answer that goes into a student's submission for each task, and decides when a new answer replaces it.
+ *
+ * Each task has a record in the browser's storage, which belongs to an owner: one student in one assignment. Releases
+ * up to 1.1 had no owners. What they stored is the task's original record, and an owner may start from a copy of it.
+ */
 import { askForPersistence } from '../../state/browser/persistence';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { isSameJson } from './same-json';
@@ -12,11 +17,11 @@ export interface Answer {
   text: string;
   /** From 0 to 1, counting only what students may see. It is always written together with its text. */
   score: number;
-  /** Set if the page noticed this solution by itself. */
+  /** Set if the page noticed this solution before the student pressed Check. */
   unchecked?: true;
   /** When it was given, in ms since 1970 by the student's clock. No verdict depends on it. */
   at?: number | undefined;
-  /** The same for each puzzle of a set. */
+  /** For a set of puzzles: when each one was answered. */
   dates?: (number | null)[] | undefined;
 }
 
@@ -24,7 +29,7 @@ export interface TaskRecord {
   answer: Answer | null;
   /** The best answer that the student has chosen to replace. */
   previous: Answer | null;
-  /** The value of the earlier releases' key when it was last copied. */
+  /** What was last copied from an earlier release's key. It shows whether that key has changed since. */
   migrated: string | null;
   /** The best answer to another version of the task that does not count for this one. */
   outdated: Answer | null;
@@ -59,17 +64,18 @@ export function answerIn(stored: unknown): Answer | null {
 /** The name under which an answer was given. */
 export const nameIn = (answer: Answer | null): string => studentNameIn(answer?.text)?.trim() ?? '';
 
-/** The same task where earlier releases stored it, if that work may be this owner's. */
+/** The task with the owner of its original record. Null if this task's owner may not start from that record. */
 export function originalOf<Kind extends Task>(task: Kind): Kind | null {
   const original = { ...task, owner: ORIGINAL_OWNER };
   if (isHeir(task.owner)) return original;
   if (task.kind === 'code' || !task.studentName || !isDerived(assignmentOf(task.owner))) return null;
 
-  // Several people may have used that release here.
+  // Several people may have shared the original records, so the name decides. If the task depends on a name, its key
+  // already contains the name. Otherwise, compare the name in the answer.
   return needsName(task) || isSameTypedName(nameIn(answerOf(original)), task.studentName) ? original : null;
 }
 
-/** A record starts as a copy of the original one, and is stored with its first change. */
+/** The record's fields, not yet validated. Until a record is first stored, they come from the original record. */
 function fieldsOf(task: Task): Record<string, unknown> {
   const stored = readWork(answerKey(task));
   const original = stored === null ? originalOf(task) : null;
@@ -84,7 +90,8 @@ function fieldsOf(task: Task): Record<string, unknown> {
 
 export function readDraft(task: Task, read = readWork): string | null {
   const stored = read(draftKey(task));
-  // Two records with the same open prediction would let a student watch its run in one, and answer in the other.
+  // Never fall back to the original draft of a prediction. With the same run in two records, a student could watch
+  // how it ends in one, and then answer in the other.
   if (stored !== null || task.kind === 'predict') return stored;
 
   const original = originalOf(task);
@@ -115,22 +122,23 @@ export function updateRecord(task: Task, change: Partial<TaskRecord>): void {
   askForPersistence();
 }
 
-/** An earlier release's answer counts even before `migrate` has copied it. */
+/** The answer that goes into the submission. An answer from release 1.0 counts even before `migrate` has copied it. */
 export function answerOf(task: Task): Answer | null {
   const { answer } = recordOf(task);
   if (answer !== null || task.kind === 'code' || task.owner !== ORIGINAL_OWNER) return answer;
   return answerIn(objectIn(readWork(legacyKey(task))));
 }
 
-/** An answer that the teacher's edit has voided. It stays in the submission until the student has done as well again. */
+/** An answer that no longer counts since the teacher edited the task. Null once a new answer scores as much. */
 export function outdatedAnswerOf(task: Task): Answer | null {
   const { answer, outdated } = recordOf(task);
-  return answer && outdated && answer.score >= outdated.score ? null : outdated;
+  if (answer && outdated && answer.score >= outdated.score) return null;
+  return outdated;
 }
 
 export const isWorse = (task: Task, answer: Answer): boolean => answer.score < (answerOf(task)?.score ?? 0);
 
-/** For an answer that the student has only tried. Returns whether it was taken. */
+/** For an answer that the student has only tried. Returns whether it was stored. */
 export function storeIfBetter(task: Task, answer: Answer): boolean {
   const before = answerOf(task);
   const isBetter = before === null || answer.score > before.score;
@@ -142,7 +150,10 @@ export function storeUnchecked(task: Task, answer: Answer): void {
   storeIfBetter(task, { ...answer, unchecked: true });
 }
 
-/** Settings that the student only passed through may do worse on secret seeds than those that they check. */
+/**
+ * For an answer that the student has checked. It also replaces an unchecked answer with the same score, because
+ * settings that the student only tried on the way may do worse on the teacher's secret seeds.
+ */
 export function storeChecked(task: Task, answer: Answer): void {
   if (answerOf(task)?.unchecked) storeUnlessWorse(task, answer);
   else storeIfBetter(task, answer);
@@ -153,18 +164,21 @@ export function storeUnlessWorse(task: Task, answer: Answer): void {
   if (!isWorse(task, answer)) updateRecord(task, { answer });
 }
 
-/** For an answer that the student has chosen. Ask first if it is worse. */
+/** For an answer that the student has chosen, even a worse one. The caller must ask the student first in that case. */
 export function replaceAnswer(task: Task, answer: Answer): void {
   const replaced = answerOf(task);
   const { previous } = recordOf(task);
 
-  // A second replacement must not push a solution out of reach.
-  const isWorthKeeping = mayBeat(replaced, answer) && (replaced?.score ?? 0) >= (previous?.score ?? 0);
+  // Keep the best replaced answer, so that the student can restore it. After scores of 1, 0.5 and 0, that is the first.
+  const isWorthKeeping = mayEarnMore(replaced, answer) && (replaced?.score ?? 0) >= (previous?.score ?? 0);
   updateRecord(task, { answer, previous: isWorthKeeping ? replaced : previous });
 }
 
-/** With equal scores, the teacher's grader may still tell two rules or two settings apart. */
-function mayBeat(one: Answer | null, other: Answer | null): boolean {
+/**
+ * Whether `one` may earn more points than `other`. A score counts only what students may see, so two answers with the
+ * same score may still earn different points if they name different rules or have different settings.
+ */
+function mayEarnMore(one: Answer | null, other: Answer | null): boolean {
   if (one === null || other === null) return false;
   if (one.score !== other.score) return one.score > other.score;
   return ['rule', 'settings'].some((key) => !isSameJson(objectIn(one.text)[key], objectIn(other.text)[key]));
@@ -172,7 +186,7 @@ function mayBeat(one: Answer | null, other: Answer | null): boolean {
 
 export function canRestore(task: Task): boolean {
   const { answer, previous } = recordOf(task);
-  return mayBeat(previous, answer);
+  return mayEarnMore(previous, answer);
 }
 
 export function restorePrevious(task: Task): void {

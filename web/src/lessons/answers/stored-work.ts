@@ -1,16 +1,22 @@
-/** Which keys of the browser's storage are one student's. */
+/**
+ * Finds the keys in the browser's storage that belong to one student.
+ *
+ * Most keys contain the student's ID. The exception is the browser's first student, who still uses the keys of releases
+ * up to 1.1. Several people may have shared those, so the name in a task's key or answer decides whose it is.
+ */
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { FIRST_STUDENT, nameOfStudent, readLearnerKey, student } from '../../state/learner/student';
 import { isEarlierName } from './earlier-names';
 import { answerIn, nameIn } from './store';
 import { isSameTypedName } from './task';
 
-type Stored = NonNullable<ReturnType<typeof readLearnerKey>>;
+type LearnerEntry = NonNullable<ReturnType<typeof readLearnerKey>>;
 
-export const allLearnerKeys = (): Stored[] => workKeys().flatMap((key) => readLearnerKey(key) ?? []);
+export const allLearnerKeys = (): LearnerEntry[] => workKeys().flatMap((key) => readLearnerKey(key) ?? []);
 
 /** All of a student's keys. */
-export const storedKeysOf = (id: string): Stored[] => allLearnerKeys().filter((one) => belongsTo(one, id));
+export const storedKeysOf = (id: string): LearnerEntry[] =>
+  allLearnerKeys().filter((one) => belongsTo(one, id));
 
 export const hasStoredWork = (id = student.value): boolean => storedKeysOf(id).some(({ row }) => row.isWork);
 
@@ -20,24 +26,31 @@ export function allStudents(): string[] {
   return [...ids].filter((id) => nameOfStudent(id) !== '' || hasStoredWork(id)).sort();
 }
 
-const isFirstStudents = (name: string): boolean =>
+const isNameOfFirstStudent = (name: string): boolean =>
   isSameTypedName(name, nameOfStudent(FIRST_STUDENT)) || isEarlierName(name, FIRST_STUDENT);
 
-/** A task's key ends with a name, if the task depends on one. A coding step's ends with its title instead. */
+/**
+ * Matches the key of an answer or a draft that has no student's ID in it, and captures the name at its end:
+ * "raft-playground.task-answer exercise 1a2b ann lee" gives "ann lee". The name is empty unless the task depends on it.
+ * A coding step's key does not match, because it ends with the step's title.
+ */
 const TASK_KEY =
   /^raft-playground\.(?:task-answer|task-draft|answer) (?!step )(?:exercise \w+|\w* (?:puzzles|replica)-\S+|\w* \{.*\}|\S+) (.*)$/s;
 
-/** Under earlier releases, several people may have written to the first student's tasks. Each keeps their answers. */
-function belongsTo({ key, id: owner }: Stored, id: string): boolean {
+function belongsTo({ key, id: keyOwner }: LearnerEntry, id: string): boolean {
   const nameInKey = TASK_KEY.exec(key)?.[1];
-  if (nameInKey === undefined) return owner === id;
+  if (nameInKey === undefined) return keyOwner === id;
 
-  if (nameInKey !== '')
-    return isFirstStudents(nameInKey) ? id === FIRST_STUDENT : isSameTypedName(nameInKey, nameOfStudent(id));
+  if (nameInKey !== '') {
+    if (isNameOfFirstStudent(nameInKey)) return id === FIRST_STUDENT;
+    return isSameTypedName(nameInKey, nameOfStudent(id));
+  }
 
-  // The first student's submissions contain this answer, whoever gave it.
+  // This key is never another student's, even if she gave the answer: the first student's submissions still use it.
   if (id !== FIRST_STUDENT) return false;
+
+  // Release 1.0 stored the answer itself, and later releases store it in the field `answer`.
   const stored = objectIn(readWork(key));
   const author = nameIn(answerIn(stored['answer'] ?? stored));
-  return author === '' || isFirstStudents(author);
+  return author === '' || isNameOfFirstStudent(author);
 }

@@ -1,4 +1,10 @@
-/** What identifies a task in the store. */
+/**
+ * A task is an exercise or a coding step, together with its owner: one student in one assignment. This file builds the
+ * storage keys of a task's answer and draft.
+ *
+ * An exercise's field `exercise` is a bundled exercise's ID, or the JSON of a teacher's own, which starts with "{".
+ * Its field `key` is the assignment's salt.
+ */
 import type { ForWhom, Judgement } from '../../engine/protocol/exercise-protocol';
 import type { LearnerKey } from '../../state/browser/stored-keys';
 import { firstTitleOf } from '../../state/learner/step-titles';
@@ -35,7 +41,7 @@ const isDrawing = ({ kind, exercise }: Answerable): boolean => kind === 'puzzles
 /** A teacher's drawing is a puzzle too, but everyone gets the same one. */
 export const needsName = (task: Answerable): boolean => variesByStudent(task.kind) && !isDrawing(task);
 
-/** With a salt, only the teacher may judge which rule is missing, or students would try each one. */
+/** Whether the page must not say if the student named a bug hunt's missing rule. She could try each rule otherwise. */
 export const hidesRule = (task: Task): boolean => task.kind === 'bug' && task.key !== undefined;
 
 export const normalizeName = (name = ''): string => name.trim().toLowerCase();
@@ -44,11 +50,11 @@ export const normalizeName = (name = ''): string => name.trim().toLowerCase();
 export const isSameTypedName = (one: string, other: string): boolean =>
   normalizeName(one) === normalizeName(other);
 
-const studentOf = (task: Answerable): string => (needsName(task) ? normalizeName(task.studentName) : '');
+const nameInKey = (task: Answerable): string => (needsName(task) ? normalizeName(task.studentName) : '');
 
 const puzzlesKey = ({ key = '', exercise }: Answerable): string => `${key} ${exercise}`;
 
-/** Changes with any edit that might affect an answer. `edited.ts` then replays the answer for the new version. */
+/** Names the task in its keys. An edit that might affect an answer changes this, and `edited.ts` then regrades. */
 function identityOf(task: Task): string {
   if (task.kind === 'code') {
     const { id, title } = task;
@@ -56,7 +62,7 @@ function identityOf(task: Task): string {
   }
 
   const isGenerated = task.kind === 'puzzles' && !isDrawing(task);
-  return `${isGenerated ? puzzlesKey(task) : solvedKey(task)} ${studentOf(task)}`;
+  return `${isGenerated ? puzzlesKey(task) : solvedKey(task)} ${nameInKey(task)}`;
 }
 
 export const answerPrefix = (owner: Owner): string => keyOfOwner(owner, 'task-answer ');
@@ -70,5 +76,5 @@ export const draftKey = (task: Task): LearnerKey => keyOfOwner(task.owner, `task
 /** Where release 1.0 keeps the answer. */
 export function legacyKey(task: Answerable): string {
   const exercise = task.kind === 'puzzles' ? puzzlesKey(task) : solvedKey(task);
-  return `raft-playground.answer ${exercise} ${studentOf(task)}`;
+  return `raft-playground.answer ${exercise} ${nameInKey(task)}`;
 }

@@ -1,4 +1,4 @@
-/** A "What if?" task in the store. The answer follows the draft, until it has a run that loses data. */
+/** Stores the response to a "What if?" task. Each edit of the draft becomes the answer, unless it scores less. */
 import { signal } from '@preact/signals';
 import type { WhatIfMove, WhatIfResponse } from '../../engine/pkg/raft_playground';
 import { whatIfResponseIn } from '../../share/single-question';

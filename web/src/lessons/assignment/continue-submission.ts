@@ -1,4 +1,8 @@
-/** Loads a submission into the record of the student and the assignment that it names. No work is lost. */
+/**
+ * Lets a student continue from a submission that she drops on the page, as when she moves to another computer.
+ * This finds the submission's assignment, and its author among the students in this browser. Then it merges each
+ * file into that student's work. Where the two differ, the student chooses, so no work is lost.
+ */
 import { currentAssignment, openAssignment } from '../../panels/tasks/assignment';
 import type { SubmittedFile } from '../../panels/files/own-submission';
 import { programs } from '../../panels/programs';
@@ -66,12 +70,12 @@ export async function continueFrom(files: readonly SubmittedFile[]): Promise<boo
   const [name, ...others] = files.map(nameIn).filter((one) => one !== '');
   if (name === undefined || others.some((other) => !isSameTypedName(other, name))) return false;
 
-  const [named] = files.flatMap(({ text }) => assignmentNamedIn(text) ?? []);
-  const assignment = named ? assignmentWith(named) : currentAssignment.peek();
+  const [madeFor] = files.flatMap(({ text }) => assignmentNamedIn(text) ?? []);
+  const assignment = madeFor ? assignmentWith(madeFor) : currentAssignment.peek();
   if (!assignment) {
-    if (!named || currentAssignment.peek() === null) return false;
+    if (!madeFor || currentAssignment.peek() === null) return false;
     notify(
-      `This submission is for another assignment, “${named.title}”. Open that assignment’s link, and drop it again.`,
+      `This submission is for another assignment, “${madeFor.title}”. Open that assignment’s link, and drop it again.`,
       'bad',
     );
     return true;
@@ -102,6 +106,7 @@ async function loadForAuthor(submission: Submission): Promise<void> {
   });
 }
 
+/** Two students may share a name (namesakes), so the random profile ID in the files decides where it can. */
 async function authorOf(submission: Submission): Promise<Author> {
   const profileIds = submission.files.flatMap(({ text }) => profileIdIn(text) ?? []);
   const namesakes = studentsNamed(submission.name);
@@ -109,14 +114,17 @@ async function authorOf(submission: Submission): Promise<Author> {
   const known = namesakes.find((id) => profileIdsOf(id).some((one) => profileIds.includes(one)));
   if (known !== undefined) return { is: 'known', id: known };
 
-  // Up to release 2.0, a submission had only a name, so an answer about it could not be kept.
-  const asks = profileIds.length > 0 || namesakes.length > 1;
+  // Up to release 2.0, a submission had no profile ID. The page could not remember a reply about such a file, and
+  // would ask on every drop. So it trusts the name, unless several students have it.
+  const shouldAsk = profileIds.length > 0 || namesakes.length > 1;
   const withWork = namesakes.filter((id) => hasStoredWork(id));
-  if (asks && withWork.length > 0) return { is: 'unclear', ids: withWork };
+  if (shouldAsk && withWork.length > 0) return { is: 'unclear', ids: withWork };
   if (namesakes[0] !== undefined) return { is: 'known', id: namesakes[0] };
 
+  // The current student has another name, so the author is new here.
   if (studentName.peek().trim() !== '') return { is: 'known', id: randomId() };
 
+  // The current student has no name, and may be the author. Ask only if there is work that could get mixed up.
   const id = student.peek();
   return (await hasBegun(submission)) ? { is: 'unclear', ids: [id] } : { is: 'known', id };
 }
@@ -135,8 +143,8 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
 
   const loaded: SubmittedFile[] = [];
   for (const file of files) {
-    const named = assignmentNamedIn(file.text);
-    if (named && !isSameAssignment(named, nameOfAssignment(assignment))) continue;
+    const madeFor = assignmentNamedIn(file.text);
+    if (madeFor && !isSameAssignment(madeFor, nameOfAssignment(assignment))) continue;
 
     const fits = await (isCode(file.text) ? loadCode(file, assignment, owner) : loadAnswer(file, tasks));
     if (fits) loaded.push(file);
@@ -149,6 +157,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
     return;
   }
 
+  // A zip's record file holds the drafts of all its tasks.
   for (const record of new Set(loaded.flatMap((file) => file.record ?? []))) {
     for (const { id, known } of tasks) {
       if (known) await joinDraft(known.task, known.title, extrasIn(record, id));
@@ -160,7 +169,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
   if (profileId !== undefined) setProfileId(profileId, author);
 
   continueAs(author, name);
-  // The list must look up the code again, which the editor stores.
+  // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
   openDialog.value = 'lessons';
 
@@ -176,6 +185,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
 const extrasOf = ({ record, savedAt }: SubmittedFile, id: string): TaskExtras =>
   record === undefined ? { at: savedAt } : extrasIn(record, id);
 
+/** Returns false if the file is damaged, or answers none of these tasks. */
 async function loadAnswer(file: SubmittedFile, tasks: readonly AssignmentTask[]): Promise<boolean> {
   const { text } = file;
   const found = tasks.find(({ known }) => known && isAnswerTo(known.task, text));
@@ -193,11 +203,13 @@ async function loadAnswer(file: SubmittedFile, tasks: readonly AssignmentTask[])
     return true;
   }
 
-  // A file that names no assignment may be for another one, and not for another version.
+  // The answer does not fit the task as it is now, so it may be for an earlier version. Keep it as outdated, but only
+  // if the file names its assignment. Otherwise, it may just as well be for another assignment.
   const isIntact = answer !== null || ['other-version', 'wrong-seed'].includes(judged.verdict);
   if (!isIntact || assignmentNamedIn(text) === undefined) return false;
 
-  // Without its score, assume the best. Students never see a score for puzzles or a verdict.
+  // If the file lacks the old score, assume the best. That is 0 for puzzles and for the verdict of a "What if?",
+  // because a stored score counts only what students may see.
   const best = task.kind === 'puzzles' || task.kind === 'what-if' ? 0 : 1;
   storeOutdated(task, { text, score: outdatedScore ?? best, at });
   return true;

@@ -1,6 +1,6 @@
 /**
- * One file for a whole assignment: a zip with the usual file for each task. Every release of the grader reads such
- * a zip, and so do Canvas and Gradescope.
+ * Saves a student's submission for a whole assignment, and tells the student what is missing from it. The submission
+ * is a zip with one answer file for each task. Every release of the grader reads it, and so do Canvas and Gradescope.
  */
 import { strToU8, zipSync } from 'fflate';
 import type { Program } from '../../files/program';
@@ -32,16 +32,23 @@ import { savedMessage } from '../answers/saved-files';
 import { noteSubmission, type UncheckedStep } from './watch-submission';
 import { withStudentName } from '../answers/student-name';
 
+/** What one task adds to the submission. */
 interface Part {
   id: string;
   title: string;
   /** Null without an answer. */
   file: { task: Task; text: string } | null;
-  /** An answer that the teacher's edit has voided. Without it, the grader would take the task for undone. */
+  /** An answer that no longer counts since the teacher edited the task. It shows the grader that the task was done. */
   voided?: string | undefined;
   extras?: TaskExtras;
   unchecked?: UncheckedStep;
-  /** `edited`: the file has code that passed Check, but the editor has other code. */
+  /**
+   * - `unchecked`: the code has not passed Check.
+   * - `edited`: the file has code that passed Check, but the editor has other code.
+   * - `outdated`: the code passed Check, but the teacher has changed the step since.
+   * - `voided`: the teacher has changed the exercise, and the earlier answer no longer counts.
+   * - `overlong`: a typed answer is too long for the file.
+   */
   state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited' | 'outdated' | 'voided' | 'overlong';
 }
 
@@ -88,7 +95,7 @@ export async function saveSubmission(
 
     const zip = `${fileName(assignment.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
     download(zip, 'application/zip', new Blob([new Uint8Array(zipSync(files, { mtime: zipDate() }))]));
-    sentences.push(savedMessage(zip), ...caveatsOf(parts));
+    sentences.push(savedMessage(zip), ...warningsAbout(parts));
 
     const uncheckedSteps = parts.flatMap(({ unchecked }) => unchecked ?? []);
     noteSubmission(owner, uncheckedSteps);
@@ -108,7 +115,7 @@ function zipDate(): number {
   return Math.min(Math.max(Date.now(), Date.UTC(1981, 0)), Date.UTC(2099, 0));
 }
 
-function caveatsOf(parts: readonly Part[]): string[] {
+function warningsAbout(parts: readonly Part[]): string[] {
   const titlesOf = (wanted: Part['state']): string[] =>
     parts.filter(({ state }) => state === wanted).map(({ title }) => title);
   const sentences: string[] = [];
@@ -154,7 +161,7 @@ async function partsOf(
   studentName: string,
   inEditor?: InEditor,
 ): Promise<Part[]> {
-  // The editor may take seconds to load, and the student may change another answer meanwhile.
+  // Read the code first. The editor may take seconds to load, and the student may change another answer meanwhile.
   const code: Part[] = [];
   for (const step of assignment.steps ?? []) code.push(await codeFor(step, owner, studentName, inEditor));
 
@@ -182,7 +189,7 @@ async function answerTo(
 ): Promise<Pick<Part, 'file' | 'voided' | 'state'>> {
   await migrate(task);
 
-  // The student may have solved it before typing a name.
+  // Add the name now, because the student may have solved the task before typing one.
   const textOf = ({ text }: Answer): string =>
     needsName(task) ? text : `${withStudentName(text, studentName)}\n`;
   const answer = answerOf(task);

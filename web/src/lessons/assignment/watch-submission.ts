@@ -1,4 +1,4 @@
-/** Notices when an assignment's answers differ from those in its saved submission. */
+/** Notices when a student changes an answer after saving her submission, by comparing digests of the answers. */
 import { effect, signal, untracked } from '@preact/signals';
 import { idOfStep, type Assignment } from '../../share/assignment';
 import { digest } from '../../share/digest';

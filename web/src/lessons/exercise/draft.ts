@@ -1,4 +1,4 @@
-/** The student's work on the current exercise, from a stored draft and back. */
+/** Shows a stored draft in the open exercise, and builds a draft from the student's work on the screen. */
 import { signal } from '@preact/signals';
 import { storedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { pendingName } from '../answers/people';
@@ -17,7 +17,9 @@ export const seenWork = new WeakMap<CurrentExercise, string>();
 export function isDraftStale(at: CurrentExercise): boolean {
   if (at.back) return false;
   const stored = storedDraft(taskOf(at));
-  // Clearing the browser's data must not clear the card too. But a prediction's run may have been seen.
+
+  // If the browser's data was cleared, keep the work on the screen. A prediction is the exception: its draft is removed
+  // when another tab reveals the run while the storage is full.
   if (stored === null && at.kind !== 'predict') return false;
   return workIn(stored) !== (seenWork.get(at) ?? '');
 }

@@ -30,7 +30,7 @@ interface Opening {
   draftOf(task: Answerable): ExerciseDraft | null;
   back?: (() => void) | undefined;
   /** Returns the answers that were typed while the exercise loaded. */
-  said?: () => typeof answers.value;
+  typedAnswers?: () => typeof answers.value;
   /** Updates this open exercise, and leaves the rest of the page as it is. */
   replaces?: CurrentExercise;
 }
@@ -56,7 +56,7 @@ export function reloadExercise(at: CurrentExercise): Promise<void> {
 
 async function openExercise(
   of: CurrentExercise['of'],
-  { draftOf, back, said, replaces }: Opening,
+  { draftOf, back, typedAnswers, replaces }: Opening,
 ): Promise<void> {
   const asked = { ...of, studentName: studentName.peek(), draw: randomDraw() };
   let opened = await examine({ ask: 'open', ...asked });
@@ -79,7 +79,7 @@ async function openExercise(
   batch(() => {
     if (!replaces) openDialog.value = null;
 
-    const typed = said?.();
+    const typed = typedAnswers?.();
     showDraft(at, draft);
     if (typed && (draft.blank || !draft.answers)) answers.value = typed;
   });
@@ -97,14 +97,15 @@ const randomDraw = (): string =>
     '',
   );
 
-/** Sets the name, and opens that name's run if the run depends on it. Asks what it means, unless `sure`. */
+/** Sets the student's name, and opens that name's run if the run depends on it. `sure` skips any confirmation. */
 export async function setName(name: string, sure = false, id?: string): Promise<void> {
   const at = exercise.peek();
-  const begins = at !== null && isPersonal(at) && normalizeName(at.of.studentName) !== normalizeName(name);
-  const leavesWork = begins && hasBegun(at) && studentNamed(name) === undefined;
+  const changesRun =
+    at !== null && isPersonal(at) && normalizeName(at.of.studentName) !== normalizeName(name);
+  const leavesWork = changesRun && hasBegun(at) && studentNamed(name) === undefined;
   pendingName.value = !sure && (leavesWork || mayBeAnotherPerson(name)) ? name : null;
   if (pendingName.peek() !== null) return;
-  if (!begins) {
+  if (!changesRun) {
     acceptName(name, id);
     return;
   }
@@ -113,7 +114,7 @@ export async function setName(name: string, sure = false, id?: string): Promise<
     acceptName(name, id);
     // Answers typed from now on belong to the new run.
     answers.value = {};
-    return openExercise(at.of, { draftOf: latestDraft, back: at.back, said: () => answers.peek() });
+    return openExercise(at.of, { draftOf: latestDraft, back: at.back, typedAnswers: () => answers.peek() });
   });
   if (name !== '') notifyAboutExercise(`“${name}” gets a different run, which is now on the stage.`);
 }

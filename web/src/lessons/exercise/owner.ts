@@ -1,4 +1,7 @@
-/** Whose work the current exercise is, and what its assignment changes about it. */
+/**
+ * Says whose work the open exercise is, and what changes if it is part of an assignment. The work's owner is one
+ * student in one assignment. An exercise with `back` is an author's preview, and `of.key` is an assignment's salt.
+ */
 import { student } from '../../state/learner/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
 import { hidesRule, normalizeName, type Answerable } from '../answers/task';
@@ -8,7 +11,7 @@ import { actsOnRun, isPersonal } from './kinds/all';
 
 export const taskOf = ({ of, kind }: CurrentExercise): Answerable => ({ owner: ORIGINAL_OWNER, ...of, kind });
 
-/** Who should own the exercise now. It stays in its assignment if the student only leaves that. */
+/** Who should own the exercise now. If the student has closed its assignment, the exercise still belongs to that. */
 export function ownerFor({ id, of, back }: Pick<CurrentExercise, 'id' | 'of' | 'back'>): Owner {
   if (back) return ownerIn(null);
   if (isAssigned(id) || of.owner === undefined) return ownerOfTask(id);
@@ -19,7 +22,7 @@ export function ownerFor({ id, of, back }: Pick<CurrentExercise, 'id' | 'of' | '
 export const isInAssignment = ({ back, id }: CurrentExercise): boolean =>
   back === undefined && isAssigned(id);
 
-/** A salted task stays open when the student leaves its assignment. */
+/** An exercise can stay open after its assignment is closed. Its salt then still shows that it is from a teacher. */
 const isFromTeacher = (at: CurrentExercise): boolean =>
   isInAssignment(at) || (!at.back && at.of.key !== undefined);
 
@@ -37,7 +40,7 @@ export const nameFirst = ({ title }: CurrentExercise): string =>
 /** The name that the run depends on. Empty if all students get the same run. */
 const nameOfRun = (at: CurrentExercise): string => (isPersonal(at) ? normalizeName(at.of.studentName) : '');
 
-/** Whether the exercise belongs to the open record, and its run to the name now in the field. */
+/** Whether the exercise still has the right owner, and its run was generated for the name that is typed now. */
 export function isForCurrentStudent(at: CurrentExercise): boolean {
   if (taskOf(at).owner !== ownerFor(at)) return false;
   return !isPersonal(at) || nameOfRun(at) === normalizeName(studentName.peek());

@@ -1,4 +1,4 @@
-/** Adds the attempt on the stage to the submission, and saves the file. */
+/** Adds the student's attempt at the open exercise to her submission, and downloads the submission's file. */
 import { currentAssignment } from '../../panels/tasks/assignment';
 import { digest } from '../../share/digest';
 import { download, fileName } from '../../ui/download';
@@ -64,10 +64,10 @@ export async function addToSubmission(exercise: CurrentExercise): Promise<void> 
   if (!(await chooseAnswer(task, answer))) return;
 
   dismissBad();
-  const open = countUnmet(exercise, answer.text);
-  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
+  const unmet = countUnmet(exercise, answer.text);
+  const rest = unmet > 0 ? ` Goals not met yet: ${unmet} of ${exercise.goal.length}.` : '';
   const remedy = lowersScore ? { text: 'Undo', press: () => restorePrevious(task) } : SHOW_TASKS;
-  notifyAboutExercise(`This answer is now in your submission.${rest}`, open > 0 ? 'info' : 'good', remedy);
+  notifyAboutExercise(`This answer is now in your submission.${rest}`, unmet > 0 ? 'info' : 'good', remedy);
 }
 
 /** Adds the attempt on the stage, unless the submission has a better one. False if that failed. */
@@ -93,6 +93,7 @@ async function saveAssignment(exercise: CurrentExercise): Promise<void> {
   notifyAboutExercise(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info', SHOW_TASKS);
 }
 
+/** Downloads the whole assignment's submission if `isAssigned`, or else a file for this exercise alone. */
 export async function submission(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
   // The change of name beside the field must be confirmed first.
   if (pendingName.peek() !== null) {
@@ -117,10 +118,11 @@ export async function submission(exercise: CurrentExercise, isAssigned: boolean)
   const file = { ...objectIn(text), profile: profileIdOf() };
   download(name, 'application/json', `${JSON.stringify(file)}\n`);
   noteSavedFile(answerKey(taskOf(exercise)), { work: digest(workToSave(exercise)), file: digest(text) });
+
   dismissBad();
-  const open = countUnmet(exercise, text);
-  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
-  notifyAboutExercise(savedMessage(name) + rest, open > 0 ? 'info' : 'good');
+  const unmet = countUnmet(exercise, text);
+  const rest = unmet > 0 ? ` Goals not met yet: ${unmet} of ${exercise.goal.length}.` : '';
+  notifyAboutExercise(savedMessage(name) + rest, unmet > 0 ? 'info' : 'good');
   if (canJudgeLocally(exercise)) await judge(exercise, text);
   markDownloaded([answerKey(taskOf(exercise)), draftKey(taskOf(exercise))]);
 }

@@ -25,14 +25,14 @@ import { advice, clearVerdict, expectVerdict, goalProgress, judgement, meetsGoal
 /** Keeps `goalProgress` up to date. Returns a function that stops it. */
 export function watchExercise(at: CurrentExercise): () => void {
   const { edited } = kindOf(at);
-  const ends: (() => void)[] = [];
-  if (actsOnRun(at)) ends.push(watchRun(at));
-  if (at.kind === 'shrink') ends.push(watchShrunkRun(at));
-  if (edited) ends.push(judgeEachEdit(at, edited));
-  if (actsOnRun(at)) ends.push(clearVerdictOnEdit());
-  if (at.kind === 'bug') ends.push(holdUntilNamed(at), watchNamedRule(at));
+  const stops: (() => void)[] = [];
+  if (actsOnRun(at)) stops.push(watchRun(at));
+  if (at.kind === 'shrink') stops.push(watchShrunkRun(at));
+  if (edited) stops.push(judgeEachEdit(at, edited));
+  if (actsOnRun(at)) stops.push(clearVerdictOnEdit());
+  if (at.kind === 'bug') stops.push(holdUntilNamed(at), watchNamedRule(at));
   return () => {
-    for (const end of ends) end();
+    for (const stop of stops) stop();
   };
 }
 
@@ -57,7 +57,7 @@ const holdUntilNamed = (at: CurrentExercise) =>
 function setProgress(at: CurrentExercise, progress: AttemptProgress | null): void {
   if (exercise.peek() !== at) return;
 
-  // The run plays on after a Check, whose words must not contradict the goal's marks.
+  // The run keeps playing after a Check. If that changes which parts of the goal are met, the Check's advice is stale.
   const before = goalProgress.peek();
   const hasMovedOn = advice.peek() !== null && advice.peek()?.at !== frame.peek()?.now;
   if (hasMovedOn && before?.met.join() !== progress?.met.join()) clearVerdict();
@@ -67,7 +67,7 @@ function setProgress(at: CurrentExercise, progress: AttemptProgress | null): voi
   void noticeGoal(at);
 }
 
-/** The run that was last played on. Going back to its violation must not do that again. */
+/** The last run that was played past its violation. If the student goes back there, it must not jump ahead again. */
 let playedOn = '';
 
 /** The run pauses at a violation, which may be just before the goal: a stale answer still has to reach its client. */
@@ -161,7 +161,7 @@ function judgeEachEdit(at: CurrentExercise, work: ReadonlySignal<unknown>): () =
     clearVerdict();
     if (exercise.peek() !== at || at.back || !hasBegun(at)) return;
 
-    // In an assignment, secret seeds may have the last word, so the page waits for Check before it says "Solved".
+    // In an assignment, the teacher's secret seeds may fail it, so the page says "Solved" only after Check.
     const isWanted = expectVerdict();
     const showsVerdict = () => exercise.peek() === at && isWanted() && !isInAssignment(at);
 

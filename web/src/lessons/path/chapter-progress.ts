@@ -1,4 +1,4 @@
-/** What each chapter still lacks. The map, its counts, Continue and the essay all come from this one list. */
+/** Lists what a learner must still do to finish a chapter, and so earn its mark. The map and the essay both use it. */
 import {
   CLOSING_PUZZLES,
   hasTriedPuzzle,
@@ -46,7 +46,7 @@ function wasEarned(id: string): boolean {
 
 const winsLeftIn = (level: string): number => (wasAnswered(level) && !wasAssisted(level) ? 0 : 1);
 
-/** All that the mark needs, in reading order. An earned chapter lacks nothing, whatever it asks today. */
+/** All that the mark needs, in reading order. A finished chapter stays finished, even if it now has more tasks. */
 export function requirementsOf({ id: chapter, tasks = [] }: ChapterTasks): Requirement[] {
   const all: Requirement[] = tasks.map(({ kind, id }) => ({
     kind,

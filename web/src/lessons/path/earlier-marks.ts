@@ -1,4 +1,8 @@
-/** Releases up to 1.4 stored no marks, but derived them. These are their rules, which must never change. */
+/**
+ * Decides whether a learner finished a chapter in an earlier release. Today, the page stores a mark for each finished
+ * chapter. Releases up to 1.4 derived it from the questions answered and the "What if?" levels won. These are their
+ * rules. They must never change, or learners would lose chapters that they have finished.
+ */
 import { ideasOf } from '../../replica/branches';
 import { hadLearnedEarlier } from '../../replica/progress';
 import { wasAnswered, wasAssisted } from '../../site/position';

@@ -1,6 +1,7 @@
 /**
- * Stores what the page otherwise derives from earlier releases' keys. Those keys do not travel in a progress file,
- * and a file's entries must not hide what they give.
+ * The page derives some progress from what earlier releases stored, such as answers and the marks of finished chapters.
+ * This stores that progress under today's keys, before a progress file is saved or opened. A saved file would lack it
+ * otherwise, because the old keys are not included. And an opened file's entries would hide it.
  */
 import { listedAssignments } from '../../site/assignment';
 import { CORE } from '../../site/catalog';

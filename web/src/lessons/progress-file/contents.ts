@@ -31,7 +31,7 @@ export function contentsOf({ work, assignments, programs }: SavedProgress): stri
   );
 }
 
-/** An assignment's copy of an answer that an early release stored is no further answer. */
+/** An answer from an early release may be stored both outside an assignment and, as a copy, inside. It counts once. */
 function countAnswers(work: SavedProgress['work']): number {
   const answers = Object.entries(work).flatMap(([name, record]) => {
     const slot = slotOf(name);

@@ -1,6 +1,7 @@
 /**
- * How a text from a progress file joins the one that a browser already has. `stored-keys.ts` gives each row its rule. No
- * rule lowers the browser's progress, and applying one twice changes nothing.
+ * The rules that merge a text from a progress file (theirs) with the text that this browser has under the same key
+ * (ours). `stored-keys.ts` says which key uses which rule. No rule lowers the browser's progress, and applying one
+ * twice changes nothing, so a student can safely open the same file again.
  */
 import type { ReplicaBranch } from '../../engine/pkg/raft_playground';
 import { joinClosingPuzzles } from '../../puzzles/practice/closing';
@@ -43,11 +44,15 @@ function byField(join: Parameters<typeof joinFields>[2]): Rule {
   return (ours, theirs) => JSON.stringify(joinFields(objectIn(ours), objectIn(theirs), join));
 }
 
-/** Takes the value with less left to do. */
-function closerToDone(our: unknown, their: unknown, leftIn: (fields: Fields) => unknown): unknown {
-  return our === undefined || Number(leftIn(fieldsIn(their))) < Number(leftIn(fieldsIn(our))) ? their : our;
+/** Takes the value with less work left, as `workLeft` counts it. Ours wins a tie. */
+function closerToDone(our: unknown, their: unknown, workLeft: (fields: Fields) => unknown): unknown {
+  if (our === undefined) return their;
+
+  const isTheirsCloser = Number(workLeft(fieldsIn(their))) < Number(workLeft(fieldsIn(our)));
+  return isTheirsCloser ? their : our;
 }
 
+/** The essay stores the chapters that were `read`, and the questions that were answered `right` or `missed`. */
 function joinEssay(ourText: string, theirText: string): string {
   const [ours, theirs] = [objectIn(ourText), objectIn(theirText)];
 
@@ -61,25 +66,24 @@ function joinEssay(ourText: string, theirText: string): string {
   return JSON.stringify({ ...theirs, ...ours, ...lists, missed });
 }
 
+/** Progress in "You are the replica". The entries "branch …", and "idea …" from release 1.4, count the cases left. */
 const joinCases = byField((our, their, name) => {
   if (name.startsWith('idea '))
     return closerToDone(our, their, ({ traps, twins }) => Number(traps) + Number(twins));
   if (!name.startsWith('branch ')) return our ?? their;
 
-  // A branch can be finished without an entry of its own.
+  // A branch can be finished here without having an entry. The file's entry must not make it unfinished again.
   const isFinished = neededFor(name.slice('branch '.length) as ReplicaBranch) === 0;
-  return closerToDone(
-    our ?? (isFinished ? { needed: 0, misses: 0 } : undefined),
-    their,
-    ({ needed }) => needed,
-  );
+  const ourDefault = isFinished ? { needed: 0, misses: 0 } : undefined;
+  return closerToDone(our ?? ourDefault, their, ({ needed }) => needed);
 });
 
+/** Each lesson has a list of finished steps under its ID, and a list of wrongly answered steps under "missed ID". */
 function joinLessons(ourText: string, theirText: string): string {
   const ours = objectIn(ourText);
 
   const joined = joinFields(ours, objectIn(theirText), (our, their, name) => {
-    // A miss elsewhere does not spoil a step that was finished here.
+    // Ignore the file's wrong answer to a step that is already finished in this browser.
     const finished = name.startsWith('missed ') ? listIn(ours[name.slice('missed '.length)]) : [];
     const added = listIn(their).filter((step) => !finished.includes(step));
     return union(our, added);
@@ -113,12 +117,13 @@ const RULES: Record<Join, Rule> = {
   words: (ours, theirs) => union(ours.split(' '), theirs.split(' ')).join(' '),
 };
 
-/** The rule for this text. Null if it does not travel. */
+/** The rule for this text. Null if the text does not belong in the `work` of a progress file. */
 export function joinOf({ row: { travels } }: Slot, text: string): Join | null {
   if (travels === undefined || travels === 'field') return null;
 
-  // An open prediction stays in its browser, or a student could watch its run there and then answer it elsewhere.
-  return travels === 'draft' && 'draw' in objectIn(text) ? null : travels;
+  // A prediction's draft stays in its browser, or a student could watch its run there and then answer it elsewhere.
+  const isPredictionDraft = travels === 'draft' && 'draw' in objectIn(text);
+  return isPredictionDraft ? null : travels;
 }
 
 export function joinedText(join: Join, ours: string | null, theirs: string): string {

@@ -1,4 +1,7 @@
-/** Opens a progress file: finds whose work it is, and adds it to what that person has in this browser. */
+/**
+ * Opens a progress file, which "Save my progress" writes. It finds the file's author among the students in this
+ * browser, or adds a new one. Then it switches to that student, and merges the file's work into hers.
+ */
 import { batch } from '@preact/signals';
 import { textOf } from '../../files/decoded';
 import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
@@ -45,8 +48,8 @@ import { inOneTabAtATime } from './one-tab';
 
 type Editor = NonNullable<Awaited<ReturnType<typeof programs>>>;
 
-/** Everything is loaded before the first change, so that a file never arrives in part. */
-interface Arrival {
+/** The file, and all that merging it needs. These load first, so that a failed download cannot leave it half merged. */
+interface LoadedFile {
   saved: SavedProgress;
   editor: Editor;
   bundled: readonly BundledExercise[];
@@ -76,41 +79,45 @@ async function progressIn(file: File): Promise<SavedProgress | string> {
   }
 }
 
-async function restoreForAuthor(arrival: Arrival): Promise<void> {
-  const { saved, editor } = arrival;
+async function restoreForAuthor(loaded: LoadedFile): Promise<void> {
+  const { saved, editor } = loaded;
   const records = await editor.allRecords();
   const hasWork = (id: string): boolean =>
     hasStoredWork(id) ||
     records.some(({ isOwn, owner = ORIGINAL_OWNER }) => isOwn && studentOf(owner) === id);
 
   const author = authorOf(saved, hasWork);
-  if (author.is === 'known') return restore(arrival, author.id);
+  if (author.is === 'known') return restore(loaded, author.id);
 
-  // She may have just started here, beside a namesake.
-  const unused = () => unusedProfileNamed(saved.name, hasWork) ?? newAuthorOf(saved);
+  // If the author is none of those students, she may have just typed her name here. Then use that empty profile.
+  const otherAuthor = () => unusedProfileNamed(saved.name, hasWork) ?? newAuthorOf(saved);
   askAboutAuthor(saved.name, author.ids, {
-    answered: (id) => inOneTabAtATime(() => restore(arrival, id ?? unused())),
-    again: () => inOneTabAtATime(() => restoreForAuthor(arrival)),
+    answered: (id) => inOneTabAtATime(() => restore(loaded, id ?? otherAuthor())),
+    again: () => inOneTabAtATime(() => restoreForAuthor(loaded)),
   });
 }
 
-/** Makes the file's profile hers. A name that she has here stays unless she has corrected it, because her tasks depend on it. */
-function claim(saved: SavedProgress, author: string): void {
-  const here = nameOfStudent(author);
+/**
+ * Gives the author the file's name and profile ID. A name that she already has here usually stays, because some tasks
+ * are generated from it. The exception is a correction: she is "Ann Le" here, and the file says that she has changed
+ * that to "Ann Lee".
+ */
+function mergeNameAndProfile(saved: SavedProgress, author: string): void {
+  const nameHere = nameOfStudent(author);
   const isCorrected =
-    isCorrectedIn(saved.work['earlier-names'], here) && !isCorrectedIn(storedNamesOf(author), saved.name);
+    isCorrectedIn(saved.work['earlier-names'], nameHere) && !isCorrectedIn(storedNamesOf(author), saved.name);
 
-  if (here === '' || (isCorrected && saved.name !== '')) giveName(saved.name, author);
-  else if (saved.name !== '' && !isSameTypedName(saved.name, here))
+  if (nameHere === '' || (isCorrected && saved.name !== '')) giveName(saved.name, author);
+  else if (saved.name !== '' && !isSameTypedName(saved.name, nameHere))
     addEarlierName('elsewhere', saved.name, author);
 
   if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);
 }
 
-async function restore({ saved, editor, bundled }: Arrival, author: string): Promise<void> {
-  // At once, so that another tab finds her.
-  claim(saved, author);
+async function restore({ saved, editor, bundled }: LoadedFile, author: string): Promise<void> {
+  // Do this before any `await`, so that another tab that opens her file finds this student.
+  mergeNameAndProfile(saved, author);
 
   // An open exercise would store its draft over the file's.
   await (author === student.peek() ? leaveActivity() : leaveTask());
@@ -129,7 +136,7 @@ async function restore({ saved, editor, bundled }: Arrival, author: string): Pro
     saved.programs.map(({ assignment, ...program }) => ({ ...program, owner: `${author}/${assignment}` })),
   );
 
-  // The list must look up the code again, which the editor stores.
+  // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
   openDialog.value = 'lessons';
   notify(reportOn(saved, hasTwoVersions), 'good');
@@ -146,28 +153,31 @@ function addAssignments({ assignments, open, stepTitles }: SavedProgress): void 
   }
 }
 
+/** A progress file names each text by its storage key, without the part that says whose it is. */
 const nameOfKey = (key: string): string => textOfSlot(readLearnerKey(key)!);
 
-function travels(name: string, text: string): boolean {
+function isAllowedInFile(name: string, text: string): boolean {
   const slot = slotOf(name);
   return slot !== null && joinOf(slot, text) !== null;
 }
 
-async function addWork(work: SavedProgress['work'], bundled: Arrival['bundled']): Promise<void> {
+async function addWork(work: SavedProgress['work'], bundled: LoadedFile['bundled']): Promise<void> {
   const tasks = assignedTasks(bundled);
-  const left = new Map(Object.entries(work).filter(([name, text]) => travels(name, text)));
+  const remaining = new Map(Object.entries(work).filter(([name, text]) => isAllowedInFile(name, text)));
 
+  // First, merge the answers about which the student may have to choose.
   for (const { task, title } of tasks) {
     const name = nameOfKey(answerKey(task));
-    const answer = answerIn(objectIn(left.get(name))['answer']);
+    const answer = answerIn(objectIn(remaining.get(name))['answer']);
     if (answer === null || !needsComparing(task, answer.score)) continue;
 
     joinAnswer(task, title, answer);
-    left.delete(name);
+    remaining.delete(name);
   }
 
+  // Everything else merges by a fixed rule.
   batch(() => {
-    for (const [name, text] of left) {
+    for (const [name, text] of remaining) {
       const slot = slotOf(name)!;
       const key = learnerKey(slot.name, student.peek(), slot.assignment);
       const joined = joinedText(joinOf(slot, text)!, readWork(key), text);
@@ -176,10 +186,12 @@ async function addWork(work: SavedProgress['work'], bundled: Arrival['bundled'])
     storeAllMarks();
   });
 
+  // That rule keeps the browser's draft if both have one, so offer the file's draft as a choice.
   for (const { task, title } of tasks) {
-    const draft = left.get(nameOfKey(draftKey(task)));
-    const isOther = draft !== undefined && draft !== readWork(draftKey(task)) && !objectIn(draft)['blank'];
-    if (isOther) await joinDraft(task, title, { draft, draftAt: dateIn(objectIn(draft)['at']) });
+    const draft = remaining.get(nameOfKey(draftKey(task)));
+    const isDifferent =
+      draft !== undefined && draft !== readWork(draftKey(task)) && !objectIn(draft)['blank'];
+    if (isDifferent) await joinDraft(task, title, { draft, draftAt: dateIn(objectIn(draft)['at']) });
   }
 }
 

@@ -1,4 +1,4 @@
-/** What happens around a teacher's own task while it is open: its run's start and end, its best run, and its keys. */
+/** Manages a teacher's own task while it is open: its run's start and end, the best run, and its answer keys. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { AnswerKeys, Done } from '../../engine/protocol/exercise-protocol';
 import { openText } from '../../panels/files/open-text';

@@ -1,4 +1,8 @@
-/** The student's progress in lessons and exercises. It is stored only in the browser. */
+/**
+ * The student's progress in lessons and exercises, as one stored object with a list of step numbers under each name.
+ * A lesson has its finished steps under its ID, and its wrongly answered steps under "missed ID". A solved exercise
+ * has the list `[0]` under its `solvedKey`.
+ */
 import { computed, untracked } from '@preact/signals';
 import type { ExerciseKind, ForWhom } from '../../engine/protocol/exercise-protocol';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
@@ -40,7 +44,7 @@ export interface Solvable extends ForWhom {
 export const isSolved = (exercise: Solvable): boolean =>
   [solvedKey(exercise), legacySolvedKey(exercise)].some((name) => doneIn(name).length > 0);
 
-/** The stored answer has its own warning if the browser refuses it, and a submission brings this mark back. */
+/** If the storage is full, this mark needs no warning: the answer has its own, and a submission restores the mark. */
 export function solve(exercise: Solvable): void {
   const id = exercise.owner ? studentOf(exercise.owner) : student.peek();
   const name = solvedKey(exercise);

@@ -29,6 +29,7 @@ interface SavedLesson {
 
 interface SavedExercise {
   exercise: ForWhom;
+  /** The student's work apart from the run, such as typed answers. */
   beside: ExerciseWork;
   /** The stored draft that this work is based on. Earlier releases had no drafts. */
   base?: string;
@@ -58,20 +59,24 @@ export function saveOnPageHide(): () => void {
 }
 
 function currentTask(): Saved['of'] | null {
-  const [learnt, worked] = [lesson.peek(), exercise.peek()];
-  if (learnt) return { lesson: learnt.id, step: step.peek() };
+  const [openLesson, openExercise] = [lesson.peek(), exercise.peek()];
+  if (openLesson) return { lesson: openLesson.id, step: step.peek() };
   // An author who was previewing an exercise returns to the editor.
-  if (!worked || worked.back) return null;
-  const base = isDraftStale(worked) ? (seenWork.get(worked) ?? '') : workOnDisk(taskOf(worked));
-  return { exercise: worked.of, beside: currentWork(), base };
+  if (!openExercise || openExercise.back) return null;
+
+  // After the reload, a stored draft that differs from `base` shows that another tab has newer work.
+  const base = isDraftStale(openExercise)
+    ? (seenWork.get(openExercise) ?? '')
+    : workOnDisk(taskOf(openExercise));
+  return { exercise: openExercise.of, beside: currentWork(), base };
 }
 
 const stageNow = (): string => lesson.peek()?.scenario ?? stage.peek();
 
 function runOf(text: string): SavedRun | null {
-  const [there, opened] = [frame.peek(), settings.peek()];
-  if (scenarioText.peek() !== text || there === null || opened === null) return null;
-  const { now, hash, counters } = there;
+  const [shown, opened] = [frame.peek(), settings.peek()];
+  if (scenarioText.peek() !== text || shown === null || opened === null) return null;
+  const { now, hash, counters } = shown;
   return {
     at: { seed: opened.seed, actions: [...actions.peek()], to: now },
     moment: { now, processed: counters.processed, hash },
@@ -83,29 +88,39 @@ export const restoreTask = (json: string): Promise<void> => whileOpening(() => r
 
 async function restore(json: string): Promise<void> {
   const { version, of, run } = JSON.parse(json) as Saved;
-  if (version !== VERSION || hasBegun()) return;
-  if (!('lesson' in of ? await reopenLesson(of) : await reopenExercise(of))) return;
+  if (version !== VERSION || isTaskOpen()) return;
+
+  const isReopened = 'lesson' in of ? await reopenLesson(of) : await reopenExercise(of);
+  if (!isReopened) return;
   if (run !== null) await restoreRun(run);
-  const worked = exercise.peek();
-  if (worked?.predict && revealed.peek()) await check(worked);
+
+  // The verdict is not saved, so grade a revealed prediction again.
+  const openExercise = exercise.peek();
+  if (openExercise?.predict && revealed.peek()) await check(openExercise);
 }
 
 /** Do not replace a lesson or exercise that the student opened while this one loaded. */
-const hasBegun = (): boolean => lesson.peek() !== null || exercise.peek() !== null;
+const isTaskOpen = (): boolean => lesson.peek() !== null || exercise.peek() !== null;
 
 async function restoreRun(run: SavedRun): Promise<void> {
   const text = stageNow();
   // Wait for actions taken before the exercise loaded, so that they are discarded too.
   await ask({ type: 'advance', to: 0 });
   if (stageNow() !== text) return;
-  if (JSON.stringify(runOf(text)?.at) === JSON.stringify(run.at)) return;
-  if ((await openText(text, null, run.at)) !== null || (await alignWith(run.moment))) return;
-  notify('Your run has changed because the page was updated.');
+
+  const isAlreadyThere = JSON.stringify(runOf(text)?.at) === JSON.stringify(run.at);
+  if (isAlreadyThere) return;
+
+  const failure = await openText(text, null, run.at);
+  if (failure !== null) return;
+
+  const isSameRun = await alignWith(run.moment);
+  if (!isSameRun) notify('Your run has changed because the page was updated.');
 }
 
 async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<boolean> {
   const found = await importOrNotify(() => loadLesson(id));
-  if (!found?.steps[at] || hasBegun()) return false;
+  if (!found?.steps[at] || isTaskOpen()) return false;
   batch(() => {
     lesson.value = found;
     step.value = at;
@@ -115,7 +130,7 @@ async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<bool
 
 async function reopenExercise(saved: SavedExercise): Promise<boolean> {
   const opened = await examine({ ask: 'open', ...saved.exercise });
-  if (!opened || hasBegun()) return false;
+  if (!opened || isTaskOpen()) return false;
   restoreExercise({ ...opened, of: saved.exercise }, saved.beside, saved.base ?? '');
   // The run may have slowed down before the exercise loaded.
   if (playControls.chosen === null) playControls.leaveToRule();

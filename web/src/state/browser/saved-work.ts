@@ -8,7 +8,7 @@ import type { StoredKey } from './stored-keys';
 
 interface RefusedWrite {
   text: string | null;
-  /** What the storage held when it first refused. */
+  /** What the storage held when it first refused. If that changes, another tab has written to the key. */
   base: string | null;
   /** Whether closing the page would lose work that is in no file either. */
   isAtRisk: boolean;
@@ -44,7 +44,7 @@ class LiveValue<Value> {
 const texts = new Map<string, LiveValue<string | null>>();
 const allKeys = new LiveValue(listKeys);
 
-function announce(keys: Iterable<string>): void {
+function notifyReaders(keys: Iterable<string>): void {
   batch(() => {
     for (const key of keys) texts.get(key)?.notify();
     allKeys.notify();
@@ -81,14 +81,14 @@ export function writeWork(key: StoredKey, text: string | null, { asksBeforeClosi
   all.set(key, { text, base, isAtRisk });
 
   batch(() => {
-    flush(all);
-    announce([key]);
+    tryWrites(all);
+    notifyReaders([key]);
   });
   return !refused.peek().has(key);
 }
 
-/** Tries earlier writes too, because there may be room by now. */
-function flush(writes: ReadonlyMap<StoredKey, RefusedWrite>): void {
+/** Tries each write, even one that was refused before, because there may be room by now. The rest stay in `refused`. */
+function tryWrites(writes: ReadonlyMap<StoredKey, RefusedWrite>): void {
   const left = new Map(writes);
   for (const [key, { text, base }] of writes) {
     // If another tab has stored something since, this tab has not seen it and must not replace it.
@@ -137,16 +137,16 @@ export function sharedText(
 }
 
 /** Catches up with changes for which no event has arrived. */
-export const rereadWork = (): void => announce([...texts.keys()]);
+export const rereadWork = (): void => notifyReaders([...texts.keys()]);
 
 if (typeof addEventListener === 'function') {
-  addEventListener('storage', ({ key }) => (key ? announce([key]) : rereadWork()));
+  addEventListener('storage', ({ key }) => (key ? notifyReaders([key]) : rereadWork()));
   // A frozen tab, or a page in the back/forward cache, misses storage events.
   addEventListener('pageshow', rereadWork);
   addEventListener('focus', rereadWork);
 
   addEventListener('beforeunload', (event) => {
-    flush(refused.peek());
+    tryWrites(refused.peek());
     if (keysAtRisk.peek().length > 0) event.preventDefault();
   });
 }

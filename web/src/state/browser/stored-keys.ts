@@ -1,6 +1,7 @@
 /**
- * Everything that the page stores in the browser. A key without a row does not compile, and saving, opening, switching
- * and removing a person's work all follow from the rows.
+ * A table of everything that the page stores in the browser. Each row says whose data a key holds, and whether it goes
+ * into a progress file. The code that saves, opens and removes a person's work reads this table, and a key without a
+ * row does not compile.
  *
  * A key is "raft-playground." and a row's name. A name that ends in a space or a dot stands for all that begin with it.
  * Names never change, because everything that an earlier release stored must still open.
@@ -23,13 +24,13 @@ export type Join =
 
 /** How a learner's key says whose it is. */
 export type Home =
-  /** It begins with "student ID". */
+  /** The key has the prefix "student ID". */
   | 'own'
   /** The same, except for the browser's first student, who has the keys of releases up to 1.1. */
   | 'first'
-  /** The same, except for the student who has inherited what everyone once shared. */
+  /** The same, except for the one student who has the progress keys that everyone shared up to release 1.11. */
   | 'heir'
-  /** Its text says whose it is. Removing anyone's work deletes it, because the next check brings it back. */
+  /** Its text says whose it is. Removing any student deletes it, because the next check stores it again. */
   | 'check'
   /** The editor has it, and notes each program's owner. */
   | 'editor';
@@ -37,15 +38,15 @@ export type Home =
 export interface LearnerRow {
   of: 'learner';
   home: Home;
-  /** It goes into a progress file with this rule. `field` means that the file has a field of its own for it. */
+  /** Set if it goes into a progress file: the rule that merges it, or `field` if the file has a field for it. */
   travels?: Join | 'field';
-  /** Whether a person who has nothing else has work, which must not get mixed with another's. */
+  /** Whether this key alone shows that a student has work, which must not get mixed with another student's. */
   isWork?: true;
   /** Whether it is in `sessionStorage`. */
   isOfTab?: true;
 }
 
-/** Nothing else travels, so a progress file can neither reveal nor change it. */
+/** Only a learner's rows can set `travels`, so a progress file cannot reveal or change a teacher's data. */
 type Row = LearnerRow | { of: 'teacher' | 'browser' | 'tab' };
 
 const TEACHER = { of: 'teacher' } as const;

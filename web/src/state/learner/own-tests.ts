@@ -20,22 +20,22 @@ const STORAGE_KEY = 'raft-playground.own-tests';
 const MAX_CHARACTERS = 2_000_000;
 const LONGEST_NAME = 200;
 
-let numbered = 0;
+let lastNumber = 0;
 
 /** The stored text when this tab last read it: another tab may add or remove tests. */
-let seen = look();
+let lastStoredText = readStoredText();
 
-export const ownTests = signal<readonly OwnTest[]>(read(seen, []));
+export const ownTests = signal<readonly OwnTest[]>(parseTests(lastStoredText, []));
 
 /** Adds a test, which replaces one of the same name. Adding the same test again does nothing. */
 export function storeTest(name: string, text: string): void {
-  const before = present();
+  const before = currentTests();
   if (before.some((test) => test.name === name && test.text === text)) return;
-  set([...before.filter((test) => test.name !== name), numberedTest({ name, text })]);
+  storeTests([...before.filter((test) => test.name !== name), withNewId({ name, text })]);
 }
 
 export function removeTest(id: string): void {
-  set(present().filter((test) => test.id !== id));
+  storeTests(currentTests().filter((test) => test.id !== id));
 }
 
 /**
@@ -65,19 +65,19 @@ function nameOf(text: string, named: (nth: number) => string): string {
 }
 
 /** Keeps fields that a later version has added. */
-function numberedTest(test: Omit<OwnTest, 'id'>): OwnTest {
-  numbered += 1;
-  return { ...test, id: `own:${numbered}` };
+function withNewId(test: Omit<OwnTest, 'id'>): OwnTest {
+  lastNumber += 1;
+  return { ...test, id: `own:${lastNumber}` };
 }
 
 /** The current list, with the changes of other tabs. */
-function present(): readonly OwnTest[] {
-  const now = look();
-  return now === seen ? ownTests.peek() : read(now, ownTests.peek());
+function currentTests(): readonly OwnTest[] {
+  const now = readStoredText();
+  return now === lastStoredText ? ownTests.peek() : parseTests(now, ownTests.peek());
 }
 
 /** Stores the tests. If there is no room for all, the oldest go, but never the newest. */
-function set(tests: readonly OwnTest[]): void {
+function storeTests(tests: readonly OwnTest[]): void {
   const written = tests.map((test) => JSON.stringify({ ...test, id: undefined }));
   let first = 0;
   for (let room = written.join().length; room > MAX_CHARACTERS && first < tests.length - 1; first++) {
@@ -86,15 +86,15 @@ function set(tests: readonly OwnTest[]): void {
   ownTests.value = tests.slice(first);
   writeStorage(STORAGE_KEY, `[${written.slice(first).join()}]`);
   // Storage may have refused it.
-  seen = look();
+  lastStoredText = readStoredText();
 }
 
-function look(): string | null {
+function readStoredText(): string | null {
   return embedded ? null : readStorage(STORAGE_KEY);
 }
 
 /** Parses the stored text, which another version or the user may have written. Known tests keep their ids. */
-function read(json: string | null, known: readonly OwnTest[]): readonly OwnTest[] {
+function parseTests(json: string | null, known: readonly OwnTest[]): readonly OwnTest[] {
   let found: unknown;
   try {
     found = JSON.parse((json ?? '').length <= MAX_CHARACTERS + 2 ? (json ?? '[]') : '[]');
@@ -104,7 +104,7 @@ function read(json: string | null, known: readonly OwnTest[]): readonly OwnTest[
   if (!Array.isArray(found)) return [];
   const tests = (found as unknown[]).filter(isNamedTest);
   return tests.map(
-    (one) => known.find(({ name, text }) => name === one.name && text === one.text) ?? numberedTest(one),
+    (one) => known.find(({ name, text }) => name === one.name && text === one.text) ?? withNewId(one),
   );
 }
 

@@ -1,4 +1,10 @@
-/** The people who work in this browser. This keeps their work apart, but it is no login: anyone can be any of them. */
+/**
+ * The students who work in this browser, and the storage keys that keep their work apart. This is no login: anyone can
+ * switch to any student.
+ *
+ * A student's key has her ID as a prefix, as in "raft-playground.student 1a2b essay". Earlier releases wrote keys
+ * without one, such as "raft-playground.essay". One student, the key's heir, goes on using such a key.
+ */
 import { computed } from '@preact/signals';
 import { readWork, writeWork } from '../browser/saved-work';
 import { rowOf, type LearnerKey, type LearnerName, type LearnerRow } from '../browser/stored-keys';
@@ -12,7 +18,7 @@ export const FIRST_STUDENT = 'first';
 /** A student's ID and an assignment's identity, which is empty for work outside assignments. */
 export type Owner = `${string}/${string}`;
 
-/** An ID, so that correcting a name moves no work. */
+/** The current student's ID. Work is stored by ID and not by name, so that correcting a name moves no work. */
 export const student = computed(() => readWork(CURRENT_KEY) ?? FIRST_STUDENT);
 
 /** Names the student who has the progress keys without a prefix. Up to release 1.11, everyone shared those. */
@@ -20,13 +26,13 @@ const PROGRESS_HEIR_KEY = `${SITE}progress-heir`;
 
 const progressHeir = (): string => readWork(PROGRESS_HEIR_KEY) ?? student.value;
 
-/** Who has a row's key without a prefix, if anyone does. Nothing has to move, so a full storage loses no work. */
+/** The student who uses this row's key without a prefix, if any. It is never moved, because the storage may be full. */
 function heirOf({ home }: LearnerRow): string | null {
   if (home === 'heir') return progressHeir();
   return home === 'first' ? FIRST_STUDENT : null;
 }
 
-/** Where a student has this, in an assignment or outside of any. */
+/** The key under which a student stores `name`, in an assignment or outside of any. */
 export function learnerKey(name: LearnerName, id = student.value, assignment = ''): LearnerKey {
   if (assignment !== '') return `${SITE}student ${id} in ${assignment} ${name}` as LearnerKey;
 
@@ -34,7 +40,7 @@ export function learnerKey(name: LearnerName, id = student.value, assignment = '
   return (isHeir ? SITE + name : `${SITE}student ${id} ${name}`) as LearnerKey;
 }
 
-/** What a learner's key holds, without the part that says whose it is. A progress file names its texts so. */
+/** A learner's key without the part that says whose it is. A progress file names each of its texts by a slot. */
 export interface Slot {
   name: LearnerName;
   assignment: string;
@@ -68,11 +74,12 @@ export function renameStudent(name: string, id = student.peek()): void {
 }
 
 export function switchStudent(id: string): void {
+  // By default, the heir is the current student. So store the heir first, or the next student would get her progress.
   writeWork(PROGRESS_HEIR_KEY, progressHeir(), { asksBeforeClosing: false });
   writeWork(CURRENT_KEY, id, { asksBeforeClosing: false });
 }
 
-/** For what a module holds in memory of the current student's work. */
+/** Calls `forget` when another student takes over, so that a module can drop the work that it holds in memory. */
 export function onAnotherStudent(forget: () => void): void {
   let last = student.peek();
   student.subscribe((id) => {
