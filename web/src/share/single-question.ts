@@ -1,4 +1,4 @@
-/** A task that asks every student the same question. An assignment holds its text, which `exercise/question.rs` checks. */
+/** A task that asks every student the same question. An assignment holds its text, which `exercise/single_question.rs` checks. */
 import type {
   PuzzleQuestion,
   WhatIfGame,

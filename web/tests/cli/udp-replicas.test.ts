@@ -170,7 +170,7 @@ afterEach(() => grader.end());
 
 test("the example's default settings are the CS 3700 profile", async () => {
   const profile = await readFile(
-    new URL('../../../crate/sim/src/course/course.json', import.meta.url),
+    new URL('../../../crate/sim/src/cs3700/course.json', import.meta.url),
     'utf8',
   );
   expect(CS3700_SETTINGS).toEqual((JSON.parse(profile) as { raft: unknown }).raft);

@@ -21,7 +21,7 @@ export type {
 } from '../pkg/raft_playground';
 export type ExerciseKind = Core.ExerciseSummary['kind'];
 
-/** Questions to the worker, by name. `crate/src/wasm/exercises.rs` documents them. */
+/** Questions to the worker, by name. `crate/src/wasm/learning/exercises.rs` documents them. */
 export interface ExerciseQuestions {
   list: unknown;
   check: Core.ForWhom;

@@ -2,7 +2,7 @@
  * A notable event or period in a run: a `MARKED`, its start, and its end, which equals the start for an event.
  * An election also has the term that was won, or 0 if that is unknown.
  *
- * To add a kind, add a line to `add_marks` in `crate/src/wasm/hosts.rs`, one to `MARKED`, and one to `MARK_STYLES` in
+ * To add a kind, add a line to `add_marks` in `crate/src/wasm/views/hosts.rs`, one to `MARKED`, and one to `MARK_STYLES` in
  * `panels/timeline/scale.ts`.
  */
 export const MARK = { WHAT: 0, AT: 1, UNTIL: 2, TERM: 3, STRIDE: 4 } as const;

@@ -128,7 +128,7 @@ export const REPLICA = {
   STRIDE: 18,
 } as const;
 
-/** What the stage says about a replica beside its role. `Note` in `crate/src/wasm/hosts.rs` has them all. */
+/** What the stage says about a replica beside its role. `Note` in `crate/src/wasm/views/hosts.rs` has them all. */
 export const NOTE = { WAITS_FOR_DISK: 1, PAUSED: 2, EMPTY_DISK: 10, DAMAGED_LOG: 11 } as const;
 
 /** OUTGOING: a voter in the old configuration. If any replica has this flag, the configuration is joint. */

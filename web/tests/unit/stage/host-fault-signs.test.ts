@@ -1,4 +1,4 @@
-/** Every fault of a host shows on the timeline and on the stage. `crate/src/wasm/hosts.rs` chooses how. */
+/** Every fault of a host shows on the timeline and on the stage. `crate/src/wasm/views/hosts.rs` chooses how. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MARK, MARKED } from '../../../src/engine/protocol/marks';

@@ -25,7 +25,7 @@ type Driver[C comparable] interface {
 	NameOf(slot int, entry Entry[C]) string
 	// CountWork gets the cost of reading the log, in rounds of a loop.
 	CountWork(rounds int)
-	// BeginReport and EndReport write one Report of crate/programs/src/protocols/lab/report.rs.
+	// BeginReport and EndReport write one Report of crate/programs/src/protocols/mit/report.rs.
 	BeginReport(kind string) host.Object
 	EndReport(report host.Object)
 }

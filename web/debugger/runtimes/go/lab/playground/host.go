@@ -3,7 +3,7 @@
 // Package playground runs one replica of a lab's Raft from its start to its crash, one step at a time.
 //
 // It is the Raft's network, disk and service. It judges nothing: it reports what happens as JSON, in the form of
-// Report in crate/programs/src/protocols/lab/report.rs. ../../process.ts is the host.
+// Report in crate/programs/src/protocols/mit/report.rs. ../../process.ts is the host.
 package playground
 
 import (
