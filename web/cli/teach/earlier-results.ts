@@ -26,7 +26,7 @@ function withPartScores(result: Result): Result {
   return { ...result, part_scores: scores };
 }
 
-/** A whole percentage is enough to tell which fraction it was. */
+/** Recovers the exact score from a rounded percentage, such as 1/3 from "33 %". Null if there is no number. */
 function fractionOf(percentage = ''): number | null {
   const percent = Number.parseInt(percentage, 10);
   if (Number.isNaN(percent)) return null;

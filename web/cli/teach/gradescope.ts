@@ -1,3 +1,4 @@
+/** The command `gradescope`, which writes an autograder for Gradescope. */
 import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { glob } from 'tinyglobby';

@@ -1,4 +1,4 @@
-/** The totals that wait for a match, and the options that confirm them without the page. */
+/** Lists the totals that wait because their student is unclear, and applies the options that say whose they are. */
 import {
   asDifferentStudents,
   asOneStudent,
@@ -51,8 +51,10 @@ export function withChosenMatches(
   const all = new Map(marks);
   const workNow = () => matchedWorkIn(classTableWith(all), classList !== null);
   function add(choices: readonly Chosen[]): void {
-    for (const decision of handMatches(choices, classList))
+    for (const decision of handMatches(choices, classList)) {
+      // The latest match counts, so this date lets an option overrule any marks file.
       all.set(keyOfMark(decision), { ...decision, at: Number.MAX_SAFE_INTEGER });
+    }
   }
 
   if (matches.length > 0) {

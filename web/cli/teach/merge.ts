@@ -1,3 +1,4 @@
+/** The command `merge`, which combines the `--json` results of several runs. A "shard" is one run's results. */
 import { decoded } from '../../src/files/decoded';
 import type { Item } from '../../src/grading/class/marks/items';
 import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks/marks';
@@ -63,12 +64,14 @@ async function mergeShards(
   if (positionals.length === 0)
     throw new Failure('merge needs files that verify, search or test printed with --json');
   await checkFiles(values);
+
   const marksInFiles = await readMarks(values.marks);
   const marksInShards: Mark[] = [];
   const results = new Map<string, Result | FolderResult>();
   const tested: TestedPart[] = [];
   const cutOff: (string | undefined)[] = [];
   const numbers: ShardNumber[] = [];
+
   for (const name of positionals) {
     const shard = await readShard(name, programs);
     cutOff.push(...shard.cutOff);
@@ -81,7 +84,8 @@ async function mergeShards(
         marksInShards.push(...result.marks.map((mark) => markAt(mark, 'mark')));
         delete result.marks;
       }
-      // These points count only if no shard has the student's file for the task.
+
+      // Points for a missing task become a mark, so that they count only if no shard has a file for that task.
       if (isResult(result) && isMissing(result) && result.override) {
         const { share, comment, at } = result.override;
         marksInShards.push({ ...taskId(result), share, comment, at });
@@ -91,6 +95,7 @@ async function mergeShards(
         numbers.push(result.shard);
         delete result.shard;
       }
+
       const key = pathKey(nameOf(result));
       const before = results.get(key);
       if (before !== undefined && withoutPaths(before) !== withoutPaths(result))
@@ -98,6 +103,7 @@ async function mergeShards(
       results.set(key, result);
     }
   }
+
   if (tested.length > 0 && results.size > 0)
     throw new Failure('merge cannot combine results from test with results from verify or search');
   const wantsGrades = Object.entries(values).some(([name, value]) => name in gradeOptions && value);
@@ -107,9 +113,11 @@ async function mergeShards(
     throw new Failure(
       '--grades and --roster take results from verify. For whole projects, use verify --points',
     );
+
   if (programs && tested.length > 0) return programs.outputTested(tested, values, cutOff.length > 0);
   if (results.size === 0) throw new Failure('there are no results');
   if (values.junit !== undefined) throw new Failure('--junit takes results from test');
+
   const sorted = [...results.keys()].sort().map((key) => results.get(key)!);
   const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
   if (sorted.every(isResult)) {
@@ -191,8 +199,10 @@ async function readShard(name: string, programs?: ProgramResults): Promise<Shard
     const beginsAsResult = LINE_STARTS.some(
       (start) => line.startsWith(start) || (isLast && start.startsWith(line)),
     );
+
     // A damaged result of `test` could pass for one of `search`.
     const isOfTest = (result as { command?: unknown } | null | undefined)?.command === 'test';
+
     if (programs?.isTested(result)) shard.tested.push(result);
     else if (isOfTest) throw new Failure(`${name}: line ${nth + 1}: this result of test --json is damaged`);
     else if (isResult(graded)) shard.results.push(migratedResult(graded));

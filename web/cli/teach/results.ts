@@ -1,3 +1,4 @@
+/** Prints and writes the results of `verify` and `merge`. */
 import { plural } from '../../src/engine/words/grammar';
 import { counted, pointsEarned, rounded } from '../../src/grading/class/class-table/counting';
 import { automaticShare, isWritten, withItems } from '../../src/grading/class/marks/items';

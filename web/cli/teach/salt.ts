@@ -1,3 +1,4 @@
+/** Reads an assignment's salt, the secret that hides its answers, from `--salt` or `--salt-file`. */
 import { input, value } from '../options';
 import { readText } from '../files';
 import { Failure } from '../status';

@@ -1,3 +1,4 @@
+/** Finds and reads the submission files among the paths on the command line, also inside folders and zips. */
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';

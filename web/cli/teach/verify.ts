@@ -1,3 +1,4 @@
+/** The command `verify`, which replays and grades students' submissions. */
 import { resolve } from 'node:path';
 import { readMetadata, submissionAt } from '../../src/grading/class/submissions/gradescope-metadata';
 import { skippedFile } from '../../src/grading/class/class-table/class-table';

@@ -1,4 +1,4 @@
-/** Chooses among the files of `--exercise`, by the rule in `grading/versions.ts`. Their order changes nothing. */
+/** Chooses the newest version of each assignment among the files of `--exercise`, and fails if that is unclear. */
 import { unseal_keys } from '../../src/engine/pkg/raft_playground.js';
 import { indexBy } from '../../src/grading/class/names/index-by';
 import {

@@ -1,3 +1,4 @@
+/** The result of grading one file. The page and the command line share it. */
 import { firstAlike } from './alike';
 import type { GradescopeSubmission } from './class/submissions/gradescope-metadata';
 import { indexBy } from './class/names/index-by';

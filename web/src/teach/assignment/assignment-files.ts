@@ -1,7 +1,7 @@
 /**
- * Assignments, exercises and marks among the files dropped on "Submissions". Dropped alone, they are the teacher's. Mixed
- * with submissions, they may be a student's: an easy exercise with the id of the real one would count for
- * everyone. There an assignment counts only if it is the only one whose key matches the teacher's salt.
+ * Reads the assignments, exercises and marks among the files dropped on "Submissions". Beside submissions, they may be
+ * a student's, such as an easy exercise with the real one's ID, which would count for everyone. So only an assignment
+ * is used then, and only if it is the only one that matches the teacher's secret salt.
  */
 import { textOf } from '../../files/decoded';
 import type { BadInput } from '../../engine/protocol/protocol';

@@ -1,4 +1,4 @@
-/** The teacher's assignments. One is in the form, and each of the others is stored whole under its identity. */
+/** Stores the teacher's assignments. One is open in the form, and each other is stored under its identity. */
 import { batch, computed } from '@preact/signals';
 import { identityOf, randomId } from '../../share/assignment-id';
 import { ASSIGNMENT_LIMITS, readAssignment, type Assignment } from '../../share/assignment';
@@ -32,7 +32,7 @@ export interface TeacherAssignment {
   shared: Assignment | null;
 }
 
-/** A form from an earlier release has no identity, but its students have derived one from what it shared. */
+/** A form from an earlier release has no identity, so this derives the same one as its students' pages did. */
 export function knownIdentity(): string | undefined {
   if (identity.value !== undefined) return identity.value;
 
@@ -110,8 +110,8 @@ export const assignmentInForm = (): TeacherAssignment => ({
   shared: sharedVersion.value,
 });
 
-/** False if the storage is full. A blocked storage has nothing to lose, and the page warns of it. */
-function putAside(): boolean {
+/** Returns false if the storage is full. If it is blocked, returns true, because the page already warns of that. */
+function storeFormAssignment(): boolean {
   if (isFormEmpty()) return true;
 
   const id = ensureIdentity();
@@ -136,7 +136,7 @@ function show(assignment: TeacherAssignment): void {
 
 /** Keeps the assignment that was in the form. Returns false, with a notice, if there is no room for it. */
 export function switchTo(assignment: TeacherAssignment): boolean {
-  if (!putAside()) {
+  if (!storeFormAssignment()) {
     notify('The browser’s storage is full. Save this assignment as a file, and then delete it here.', 'bad');
     return false;
   }

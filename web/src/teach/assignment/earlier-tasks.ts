@@ -1,6 +1,9 @@
 /**
- * The assignment remembers what students saw. An edit that replaces or removes a shared question or run keeps the task's
- * whole text, with its sealed keys. Each edit is compared with the one before, so saving in between changes nothing.
+ * Keeps the earlier versions of a teacher's tasks, so that each answer is graded by the question that the student saw.
+ *
+ * If an edit replaces or removes a question or run that students already have, the task's old JSON text goes into the
+ * form's `earlier` list, with its sealed (encrypted) answer keys. Each edit is compared with the one before, so saving
+ * in between changes nothing.
  */
 import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../share/same-json';
@@ -39,7 +42,7 @@ function earlierVersions(id: string): { file: TaskFile; text: string; position: 
   return all.filter(({ file }) => file.id === id && isWhole(file)).toReversed();
 }
 
-/** The teacher may have removed a task that students still have. */
+/** The task's text in the form. If the teacher has removed the task, its last earlier or shared text. */
 export const textBeforeEdit = (id: string): string | undefined =>
   ownTasks.peek().find((one) => one.id === id)?.text ?? earlierVersions(id)[0]?.text ?? sharedText(id);
 
@@ -72,7 +75,7 @@ export function questionsInDoubt(text: string): string[] {
   return edit ? inDoubt(edit) : [];
 }
 
-/** What the form gets for this valid task: its text with the questions' versions, and the earlier tasks. */
+/** Takes a valid, edited task. Returns its text with the questions' versions, and the new list of earlier tasks. */
 export function replaceVersion(text: string, reworded?: ReadonlySet<string>) {
   const edit = editTo(text);
   if (!edit) return { text, earlier: earlier.peek(), hasNewQuestion: false };
@@ -113,7 +116,7 @@ export function earlierQuestions(task: string): EarlierQuestion[] {
 
 let corrections = Promise.resolve();
 
-/** Corrections take turns, because each rewrites the sealed keys of a whole task. */
+/** Corrects an earlier question's key. Calls run one at a time, because each rewrites all of a task's keys. */
 export function correctEarlierKey(
   { question, position }: EarlierQuestion,
   change: Partial<AnswerKey>,
@@ -134,7 +137,7 @@ function replaceEarlier(text: string, changed: string): void {
   if (text !== changed) earlier.value = earlier.peek()?.map((one) => (one === text ? changed : one));
 }
 
-/** The earlier tasks under this salt. One whose own salt is missing stays as it is, and its answers get no total. */
+/** Seals the earlier tasks' keys with this salt. If a task's old salt is missing, its answers get no total. */
 export async function sealEarlier(secret: string): Promise<string[]> {
   const all: string[] = [];
   for (const text of earlier.peek() ?? []) {
@@ -142,7 +145,7 @@ export async function sealEarlier(secret: string): Promise<string[]> {
     all.push(sealed);
     if (!isBlank(secret)) noteStorable([sealed]);
 
-    // The form keeps it under the same conditions as a current task.
+    // As in `sealOne`, the form takes the new text if secrets must not be stored, or if the old keys had a salt.
     if (isFilesOnly.peek() || (await keysOf(text, [])) === null) replaceEarlier(text, sealed);
   }
   return all;

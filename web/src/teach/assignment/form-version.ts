@@ -1,4 +1,4 @@
-/** The form's place in its assignment's history. */
+/** Tracks the form's place in its assignment's history, which lists the IDs of all versions, oldest first. */
 import { digest } from '../../share/digest';
 import { canonicalJson } from '../../share/same-json';
 import type { AssignmentForm, FormVersion } from './form';
@@ -21,7 +21,7 @@ export const versionOf = (form: AssignmentForm, history: readonly string[] = [])
   declined: form.version?.declined ?? [],
 });
 
-/** No file can descend from edits that have never left the form. */
+/** Unsaved edits add an ID that no file has, so a dropped file never counts as newer than them. */
 export function historyOf(form: AssignmentForm): string[] {
   return [...(form.version?.history ?? []), ...(isEdited(form) ? ['not saved'] : [])];
 }

@@ -16,7 +16,7 @@ export const droppedAssignment = signal<DroppedAssignment | null>(null);
 
 export const isReadyHomework = computed(() => droppedAssignment.value?.file === null);
 
-/** The assignment in the form, if no other was dropped and some submission belongs to it, or none is judged yet. */
+/** The assignment in the form. Null if another one was dropped, or if the results are all for other tasks. */
 export const setUpAssignment = computed(() => {
   if (droppedAssignment.value !== null) return null;
   const tasks = tasksSetUp(bundled.value);

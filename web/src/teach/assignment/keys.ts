@@ -1,6 +1,6 @@
 /**
- * Answer keys in the teacher's exercises. The editor seals them with the empty salt, which anyone can open. Sharing an
- * assignment seals them again with its salt, so a copy or a new salt needs no further step.
+ * Opens and seals (encrypts) the answer keys in the teacher's exercises. The editor uses the empty salt, which anyone
+ * can open. Sharing seals them again with the assignment's secret salt, so a copy or a new salt needs no further step.
  */
 import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { examine } from '../../lessons/exercise/examiner';

@@ -43,6 +43,7 @@ export async function addOwn(
   const { id, title: name } = reply.answer;
   const before = ownTasks.value.find((other) => other.id === id);
 
+  // The task is worth the sum of its questions' points, unless the teacher has given it another weight.
   const weight = points.value.get(id) ?? DEFAULT_POINTS;
   const sum = pointsOfQuestions(reply.answer);
   const isReweighted = isValidPoints(sum) && sum !== weight && !(await hasOwnWeight(id));
@@ -55,13 +56,14 @@ export async function addOwn(
     if (isReweighted) points.value = new Map(points.value).set(id, sum);
     exercises.value = exercises.value.filter((other) => other !== id);
   });
+
   const isAnother = before !== undefined && before.text !== text;
   const instead = isAnother ? `. It replaces “${before.title}”, which had the same id` : '';
-  const unasked = replaced.hasNewQuestion && !reworded && NEW_QUESTIONS;
-  const reweighted =
+  const newQuestionsWarning = replaced.hasNewQuestion && !reworded && NEW_QUESTIONS;
+  const weightWarning =
     before && isReweighted && `The task is now worth ${plural(sum, 'point')} instead of ${weight}.`;
   const message = { text: `“${name}” is now in your assignment${instead}.`, good: true };
-  return withWarnings(message, reweighted, unasked, practiceWarning([exercise]));
+  return withWarnings(message, weightWarning, newQuestionsWarning, practiceWarning([exercise]));
 }
 
 /** Whether the teacher gave the task another weight than the sum of its questions' points. */
@@ -91,14 +93,14 @@ async function loadAssignment(file: File): Promise<FeedbackMessage | null> {
   const relation = await relationOf(assignment);
   if (relation !== 'unclear' && relation !== 'declined') return openInForm(assignment, relation === 'same');
 
-  // She opened the file on purpose, so an earlier answer does not hold.
+  // The teacher opened this file on purpose, so ask her again, even if she has declined it before.
   editAssignment(identityOf(assignment));
   await fillInSalt();
   askAbout(assignment, async () => void (feedback.value = await openInForm(assignment)));
   return null;
 }
 
-/** `verify`, an autograder and another browser all grade by the saved file. */
+/** A reminder if edits changed the grading, because `verify`, an autograder and other browsers use the saved file. */
 export async function saveReminder(): Promise<string | null> {
   const identity = knownIdentity();
   const saved = lastSharedVersion(identity);
@@ -149,8 +151,8 @@ export async function addFiles(files: readonly File[]): Promise<void> {
 
   const all: FeedbackMessage[] = [];
   for (const file of files.filter((one) => !saltFiles.includes(one))) {
-    const came = await addFile(file);
-    if (came !== null) all.push(came);
+    const message = await addFile(file);
+    if (message !== null) all.push(message);
   }
 
   const aboutSalt = salts.length > 0 ? await saltMessage(salts) : null;

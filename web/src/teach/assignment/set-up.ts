@@ -1,4 +1,4 @@
-/** Builds an assignment from the form. */
+/** Builds an assignment from the form. Its answer keys are sealed (encrypted) with the form's secret, the salt. */
 import { computed, signal } from '@preact/signals';
 import {
   bundledExercises,
@@ -93,11 +93,12 @@ export function toggle(chosen: typeof lessons, id: string): void {
 /** Builds the assignment and stores its salt. Reports a missing key or exercise, and returns null. */
 export async function assignmentFromForm(): Promise<Assignment | null> {
   const identity = ensureIdentity();
+
   // Read the salt now: the field may change while the key is computed.
-  const its = storedSpelling(formSalt.value) ?? formSalt.value.normalize('NFC');
+  const salt = storedSpelling(formSalt.value) ?? formSalt.value.normalize('NFC');
   const all = await importOrNotify(bundledExercises);
   if (all === null) return null;
-  const key = isBlank(its) ? undefined : await examine({ ask: 'key', salt: its });
+  const key = isBlank(salt) ? undefined : await examine({ ask: 'key', salt });
   if (key === null) return null;
 
   // After a reload the field is empty, and sharing that would change every student's tasks.
@@ -113,10 +114,10 @@ export async function assignmentFromForm(): Promise<Assignment | null> {
     return null;
   }
 
-  const sealed = await sealOwn(its);
+  const sealed = await sealOwn(salt);
   if (sealed === null) return null;
-  const sealedEarlier = await sealEarlier(its);
-  if (key !== undefined) storeSalt(title.value.trim(), key, its);
+  const sealedEarlier = await sealEarlier(salt);
+  if (key !== undefined) storeSalt(title.value.trim(), key, salt);
 
   // An unchanged assignment from an earlier release keeps its link and its file.
   const derived = identityOf({ title: title.value.trim(), key: key ?? '' });
@@ -132,7 +133,7 @@ export async function assignmentFromForm(): Promise<Assignment | null> {
   });
 }
 
-/** All edits since the assignment last left the form count as one, and get one ID. */
+/** Adds the IDs of the assignment's versions. All edits since it was last built make one new version. */
 function withHistory(assignment: Assignment): Assignment {
   const form = formNow();
   if (form.version === undefined && isUnchangedSinceEarlierRelease(assignment))
@@ -176,7 +177,8 @@ async function sealOne(exercise: OwnExercise, secret: string): Promise<string | 
 
   noteStorable([text]);
 
-  // The page grades from the form, which must not need an earlier salt. On a shared host, it must not be readable.
+  // The form takes the sealed text in two cases. If the keys were sealed with another salt, grading would otherwise
+  // need that one too. If secrets must not be stored, keys that anyone can open must not stay in the form.
   const isOpen = (await keysOf(exercise.text, [])) !== null;
   if (isFilesOnly.value || !isOpen) {
     ownTasks.value = ownTasks.value.map((one) => (one === exercise ? { ...one, text } : one));
@@ -218,13 +220,14 @@ export function tasksSetUp(
     return generatedSetOf(id) ? [{ id }] : [];
   });
 
-  const set = [...chosen, ...custom.map(({ text }) => ({ text }))];
+  const allExercises = [...chosen, ...custom.map(({ text }) => ({ text }))];
   const versions = earlierTexts.filter((text) => custom.some(({ id }) => id === nameOf(text)?.id));
   const tasks = {
-    exercises: set.map((exercise) => ({ ...added.value?.[idOfExercise(exercise)], ...exercise })),
+    exercises: allExercises.map((exercise) => ({ ...added.value?.[idOfExercise(exercise)], ...exercise })),
     ...(steps.value.length === 0 ? {} : { steps: stepsInOrder() }),
     ...(versions.length === 0 ? {} : { earlier: versions }),
   };
+
   const pointsOfTasks = idsOfTasks(tasks).map((id) => [id, points.value.get(id) ?? DEFAULT_POINTS] as const);
   if (pointsOfTasks.every(([, maxPoints]) => maxPoints === DEFAULT_POINTS)) return tasks;
   return { ...tasks, points: Object.fromEntries(pointsOfTasks) };

@@ -1,4 +1,8 @@
-/** What becomes of a dropped assignment's file, by the rule in `grading/versions.ts`. */
+/**
+ * Decides whether a dropped assignment file replaces the version that the page is using. Each version has a history,
+ * which lists the IDs of the versions before it and its own. A file that was made by editing the version in use
+ * replaces it. If any other file grades differently, the teacher is asked.
+ */
 import { signal } from '@preact/signals';
 import { descendsFrom, joinedHistory, type Comparison } from '../../grading/versions';
 import {
@@ -29,6 +33,7 @@ import { historyOf, versionOf } from './form-version';
 import { droppedAssignment } from './graded-assignment';
 import { inUsualOrder, withBudget } from './set-up';
 
+/** Turns an assignment back into the fields of the form that edits it. */
 export function formOf(assignment: Assignment, all: readonly BundledExercise[]): AssignmentForm {
   const form = { exercises: [] as string[], budgets: {} as Record<string, Budget>, own: [] as OwnExercise[] };
   for (const one of assignment.exercises) {
@@ -83,7 +88,10 @@ function droppedVersionOf(identity: string): Assignment | null {
   return dropped?.file && identityOf(dropped) === identity ? dropped : null;
 }
 
-/** `first`: the page has no other version. `same`: both grade alike. `unclear`: only the teacher can choose. */
+/**
+ * How a file relates to the version in use. `first`: there is no such version. `newer`: the file descends from it.
+ * `same`: both grade alike. `declined`: the teacher has rejected this file before. `unclear`: only she can choose.
+ */
 export type VersionRelation = 'first' | 'newer' | 'same' | 'declined' | 'unclear';
 
 export async function relationOf(file: AssignmentFile): Promise<VersionRelation> {
@@ -141,7 +149,7 @@ export async function openInForm(file: AssignmentFile, gradesAlike = false): Pro
   };
 }
 
-/** Takes a file that grades like the version in use, whose assignment is in the form if this browser stores it. */
+/** Adds the history of a file that grades like the version in use. A stored assignment must be open in the form. */
 export function addHistoryOf(file: Assignment): void {
   const dropped = droppedAssignment.peek();
   if (dropped && droppedVersionOf(identityOf(file))) {

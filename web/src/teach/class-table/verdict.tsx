@@ -1,3 +1,4 @@
+/** Shows the verdict on a submission, with an icon. */
 import { Icon } from '../../ui/icons';
 import { wasJudged } from '../../grading/class/class-table/counting';
 import { countUnmarked } from '../../grading/class/marks/items';

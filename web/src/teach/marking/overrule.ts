@@ -20,7 +20,7 @@ const answersTo = ({ files }: Cell, question: string): Given[] =>
 
 const keptNow = ({ changed_to }: Item) => (changed_to === undefined ? {} : { kept: changed_to });
 
-/** Covers each of the student's answers so far. Otherwise a worse one would count instead. Null removes the points. */
+/** Sets the points in each of the student's files, or a worse answer would count instead. Null removes them. */
 export function overrideItem(cell: Cell, question: string, share: number | null, comment: string): void {
   const graded = answersTo(cell, question).filter(({ item }) => !hasText(item));
   setMarks(

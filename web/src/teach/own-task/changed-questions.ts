@@ -1,6 +1,9 @@
 /**
- * Which edits make a shared question a new one. A new key alone corrects a mistake. New words may correct a typo, or
- * ask something else. Only the teacher knows, and her answer decides whether the question gets a new version.
+ * Decides whether an edit turns a question that students already have into a new version. Earlier answers are then
+ * still graded by the old version.
+ * - A new answer key alone corrects a mistake, and keeps the version.
+ * - Adding or removing an option, or changing the unit or the kind of answer, always makes a new version.
+ * - New words may fix a typo, or ask something else. Only the teacher knows, so she is asked.
  */
 import { isSameJson } from '../../share/same-json';
 import { digest } from '../../share/digest';

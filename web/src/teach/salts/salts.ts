@@ -1,6 +1,7 @@
 /**
- * The salts of a teacher's assignments. By default the browser stores them, because submissions arrive weeks later and
- * predictions, bugs and timeouts cannot be judged without the salt. What students get never contains it.
+ * Stores the salts of a teacher's assignments. A salt is a secret that hides an assignment's answers, so what students
+ * get never contains it. By default the browser stores it, because submissions arrive weeks later, and predictions,
+ * bugs and timeouts cannot be graded without it.
  */
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { examine } from '../../lessons/exercise/examiner';

@@ -1,7 +1,7 @@
 /**
- * Where salts and answer keys are kept. Browser storage belongs to a whole host name, so a student's page at `/~name/`
- * can read it. Unless the site is at its host's root, the page asks before it makes the first one. Until then, a dropped
- * file's secrets stay in this tab's memory.
+ * Keeps the teacher's secrets (salts and answer keys) in the browser's storage, or only in this tab's memory. Storage
+ * belongs to a whole host name, so a student's page at `/~name/` can read it. Unless the site is at its host's root,
+ * the page asks before it creates the first secret. Until she answers, a dropped file's secrets stay in memory.
  */
 import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
@@ -33,7 +33,7 @@ export const awaitsPermission = computed(
   () => !isAtRoot() && readWork(FILES_ONLY_KEY) === null && readWork(MAY_STORE_KEY) === null,
 );
 
-/** Other pages can change the stored choice, and that must not make this tab store what it has in memory. */
+/** Stays true while secrets are in memory, because another page on the host could change the stored choice. */
 export const isFilesOnly = computed(
   () => awaitsPermission.value || readWork(FILES_ONLY_KEY) !== null || inMemory.value.size > 0,
 );
@@ -47,11 +47,11 @@ export function secretKeys(prefix: StoredKey): StoredKey[] {
 
 export const saltKeys = (): StoredKey[] => secretKeys(SALT_PREFIX);
 
-/** Like `writeWork`. */
+/** Like `writeWork`, but keeps the text in memory while `isFilesOnly` is true. Null removes the secret. */
 export function writeSecret(key: StoredKey, text: string | null, { asksBeforeClosing = true } = {}): boolean {
   const isSalt = key.startsWith(SALT_PREFIX);
 
-  // A salt from before the question is stored anyway, and must not get lost when it moves to another key.
+  // A salt from before the teacher was asked stays stored, so that it is not lost when it moves to a new key.
   const isStored = isSalt && awaitsPermission.peek() && saltKeys().some((other) => readWork(other) === text);
 
   return batch(() => {

@@ -46,7 +46,7 @@ const pasted = computed(() =>
   pastedClassList.value.trim() === '' ? null : readPastedList(pastedClassList.value),
 );
 
-/** The class lists among which the submissions decide, as they read without the submissions. */
+/** The possible class lists, such as a workbook's sheets. The one that fits the submissions best is used. */
 export const candidates = computed((): ClassList[] => {
   const file = classListFile.value;
   if (file) return file.chosen ? [file.chosen] : file.classLists;
@@ -85,7 +85,7 @@ export const draftColumns = signal<ColumnChoice | null>(null);
 /** The doubts that the teacher saw when she confirmed this class list's columns. Remembered columns come with none. */
 export const confirmedDoubts = signal<readonly string[]>([]);
 
-/** A record is named after the header, or else after the first row. */
+/** The confirmed columns are stored under a hash of the header row, or else of the first row. This lists the keys. */
 const recordKeysOf = (rows: ClassList['rows']) =>
   rows
     .slice(0, TOP_ROWS)
@@ -116,7 +116,7 @@ export function confirmColumns({ rows, header, studentColumns: columns, doubts }
 
 const DECIMAL_MARK_KEY = 'raft-playground.decimal-mark';
 
-/** It depends on the teacher's spreadsheet, so it holds for all lists that show none. */
+/** The teacher's choice of "." or ",". It depends on her spreadsheet, so it applies to every list without decimals. */
 export const decimalMark = computed((): DecimalMark | undefined => {
   const stored = readWork(DECIMAL_MARK_KEY);
   return stored === '.' || stored === ',' ? stored : undefined;

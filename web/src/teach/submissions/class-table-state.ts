@@ -1,4 +1,4 @@
-/** The class table of the submissions on the page. */
+/** Computes the page's class table, decides when its totals may be saved, and downloads them. */
 import { computed } from '@preact/signals';
 import { columnFor, fillGradebook, proposedMaximum } from '../../grading/class/gradebook/gradebook';
 import { withClues } from '../../grading/class/class-list/class-list';
@@ -98,22 +98,25 @@ export const assignmentTitle = computed(
   () => (droppedAssignment.value ?? setUpAssignment.value)?.title ?? '',
 );
 
-// As text, the clues stay equal when the files are graded again, so a large class list is not searched again.
+// The clues are the submissions' names and IDs, which help to find the class list's columns. As JSON text, they stay
+// equal when the files are graded again, so a large class list is not searched again.
 const cluesAsText = computed(() => JSON.stringify(cluesOf(unmarkedRows.value, assignmentTitle.value)));
 
 export const clues = computed(() => JSON.parse(cluesAsText.value) as Clues);
 
-const classListAlone = computed(() =>
+const classListWithoutClues = computed(() =>
   candidates.value.length > 0 ? bestFitting(candidates.value, clues.value) : null,
 );
 
 // Further submissions may fit another sheet.
-computed(() => classListAlone.value?.worksheet?.name).subscribe(forgetColumns);
+computed(() => classListWithoutClues.value?.worksheet?.name).subscribe(forgetColumns);
 
-const confirmedColumns = computed(() => classListAlone.value && confirmedColumnsOf(classListAlone.value));
+const confirmedColumns = computed(
+  () => classListWithoutClues.value && confirmedColumnsOf(classListWithoutClues.value),
+);
 
 const proposedClassList = computed(
-  () => classListAlone.value && withClues(classListAlone.value, clues.value),
+  () => classListWithoutClues.value && withClues(classListWithoutClues.value, clues.value),
 );
 
 export const classList = computed(() => {

@@ -18,7 +18,7 @@ export interface AnsweredPuzzle {
   answer: PuzzleAnswer | null;
 }
 
-/** The key that the students' pages had. Null if the core has failed. */
+/** The assignment's key, from which students' pages generated their puzzles. Null if the core has failed. */
 export async function keyOfAssignment(): Promise<string | null> {
   const salt = judgedWith.peek() ?? '';
   return (

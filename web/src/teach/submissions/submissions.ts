@@ -1,4 +1,10 @@
-/** The dropped submissions and their results. */
+/**
+ * Holds the files that the teacher drops on "Submissions", and grades them. `take` sorts a drop into submissions, class
+ * lists, assignments, marks and salts. `judge` then grades all submissions.
+ *
+ * The salt is an assignment's secret. Students' seeds and the encrypted answer keys depend on it, so many tasks can
+ * only be graded with the right one. An assignment's `key` comes from its salt, and shows whether a salt is right.
+ */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { CoreWorker } from '../../engine/jobs/core-client';
@@ -53,7 +59,7 @@ const PROGRESS_STEP = 20;
 export const skippedFiles = signal<readonly Result[]>([]);
 export const unmarkedRows = computed(() => rowsOf(results.value));
 
-/** A teacher who drops a file of marks means them for this class, however old they are. */
+/** The date of the student's first answer, to detect last year's marks. Marks from a dropped file always apply. */
 export function startedAt({ file }: Result, mark: Mark): number | undefined {
   const isDropped = marksRead.value.some((one) => keyOfMark(one) === keyOfMark(mark));
   return isDropped ? undefined : submissions.get(file)?.startedAt;
@@ -76,15 +82,15 @@ export const marksRead = signal<readonly Mark[]>([]);
 export const wrong = signal<readonly string[]>([]);
 
 /** The salt that was typed, or stored for the dropped assignment, and the assignment that was being graded then. */
-const typed = signal<{ text: string; identity: string | undefined } | null>(null);
+const typedSalt = signal<{ text: string; identity: string | undefined } | null>(null);
 
 /** The salt for judging. Defaults to that of the assignment being set up. */
 export const gradingSalt = computed(() =>
-  isReadyHomework.value ? '' : (typed.value?.text ?? formSalt.value),
+  isReadyHomework.value ? '' : (typedSalt.value?.text ?? formSalt.value),
 );
 
 export function typeSalt(text: string): void {
-  typed.value = { text, identity: gradedIdentity() };
+  typedSalt.value = { text, identity: gradedIdentity() };
 }
 
 /** The salt that the results were judged with. */
@@ -141,8 +147,8 @@ if (typeof addEventListener === 'function') {
   });
 }
 
-/** The table needs the core at once, to read names of uploads and numbers. Returns whether it has loaded. */
-async function loadReader(): Promise<boolean> {
+/** Loads the WebAssembly core on this thread, because the table calls it synchronously. Returns false if that fails. */
+async function loadCore(): Promise<boolean> {
   preparing.value = 'Reading the files…';
   try {
     await loadPlaygroundCoreOnPage();
@@ -155,13 +161,15 @@ async function loadReader(): Promise<boolean> {
   }
 }
 
+/** Takes in the files of one drop, and then grades all submissions again. */
 export async function take(found: Found): Promise<void> {
-  if (!(await loadReader())) return;
+  if (!(await loadCore())) return;
 
   const saltFiles = found.files.filter(isSaltFile);
   const classLists = classListsAmong(found.files).filter((file) => !saltFiles.includes(file));
   wrong.value = await takeClassList(classLists);
   const files = found.files.filter((file) => !classLists.includes(file) && !saltFiles.includes(file));
+
   // A class list changes no verdict.
   if (classLists.length > 0 && classLists.length === found.files.length) return;
   preparing.value = 'Reading the files…';
@@ -203,6 +211,7 @@ async function takeFiles(found: Found): Promise<void> {
     );
     return;
   }
+
   const listed = await readMetadata(metadata);
   submitters = new Map([...listed.submitters, ...submitters]);
   wrong.value = [
@@ -211,6 +220,8 @@ async function takeFiles(found: Found): Promise<void> {
     ...(skipped.length > 0 ? [`${skippedMessage(skipped.length)}.`] : []),
     ...unread.map((folder) => `${folder}: some of its files could not be read.`),
   ];
+
+  // Store the submissions, and note which assignments they name.
   const isFirstDrop = submissions.size === 0;
   const names: AssignmentName[] = [];
   const others: Dropped[] = [];
@@ -227,14 +238,17 @@ async function takeFiles(found: Found): Promise<void> {
       else others.push(one);
     }
   }
+
   const paths = new Set([
     ...skippedFiles.value.map(({ file }) => file),
     ...skipped,
     ...others.map(({ name }) => name),
   ]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
-  const isAlone = others.length === files.length;
-  const given = await assignmentFilesIn(others, isAlone, gradingSalt.value);
+
+  // The other files may be the teacher's assignments, tasks and marks. Beside submissions, they may be a student's.
+  const hasNoSubmissions = others.length === files.length;
+  const given = await assignmentFilesIn(others, hasNoSubmissions, gradingSalt.value);
   wrong.value = [...wrong.value, ...given.wrong];
 
   const { assignments } = given;
@@ -252,6 +266,7 @@ async function takeFiles(found: Found): Promise<void> {
   if (isFirstDrop && assignments.length === 0 && droppedAssignment.value === null) chooseAssignment(names);
 }
 
+/** Uses a dropped assignment's file if it is the first or a newer version. If that is unclear, asks the teacher. */
 async function takeAssignment(assignment: AssignmentFile): Promise<void> {
   const identity = identityOf(assignment);
   const isStored = browserVersionOf(identity) !== null;
@@ -285,7 +300,7 @@ async function takeAssignment(assignment: AssignmentFile): Promise<void> {
 }
 
 async function typeSaltOf(assignment: Assignment): Promise<void> {
-  const salt = saltOf(assignment) ?? (await fittingSalt(assignment.key)) ?? typed.value?.text;
+  const salt = saltOf(assignment) ?? (await fittingSalt(assignment.key)) ?? typedSalt.value?.text;
   if (salt !== undefined) typeSalt(salt);
 }
 
@@ -307,7 +322,7 @@ async function takeTask({ file, id, text }: TaskFile): Promise<void> {
 /** Chooses the assignment that the most files name, if this browser knows it. */
 function chooseAssignment(names: readonly AssignmentName[]): void {
   const [first] = assignmentsAmong(names);
-  // Files from early releases name nothing, and count for the assignment in the form.
+  // Files from early releases name no assignment. If there are at least as many of those, the form's assignment stays.
   if (!first || first.files <= submissions.size - names.length) return;
 
   if (first.isOwn) chooseOwn(first.name.identity);
@@ -318,7 +333,7 @@ export function chooseOwn(identity: string): void {
   batch(() => {
     editAssignment(identity);
     droppedAssignment.value = null;
-    if (typed.value?.identity !== identity && !isBlank(formSalt.value)) typed.value = null;
+    if (typedSalt.value?.identity !== identity && !isBlank(formSalt.value)) typedSalt.value = null;
   });
 }
 
@@ -365,18 +380,21 @@ export async function judge(): Promise<void> {
       progress.value = { done, all: submissions.size };
     });
   show();
+
   judgedWith.value = gradingSalt.value;
   judgedTaskTexts.value = taskTexts.value;
   const earlier = earlierTexts.value;
   const key = (droppedAssignment.value ?? awaitingSalt())?.key;
   const spelling =
     key === undefined ? storedSpelling(gradingSalt.value) : await spellingOfKey(key, gradingSalt.value);
-  const why = saltError(spelling);
+  const saltProblem = saltError(spelling);
   const texts = await ownTextsNow();
   const byLink = await linkedBesides(texts);
+
+  // A newer call may have taken over.
   if (cancel !== cancelling.signal) return;
 
-  wrongSalt.value = why;
+  wrongSalt.value = saltProblem;
   linked.value = byLink;
   const jobs = [...submissions].map(([name, dropped]) => ({ name, text: () => beginningOf(dropped) }));
   const judging = {
@@ -388,7 +406,7 @@ export async function judge(): Promise<void> {
     judged: (index: number, result: Result) => {
       const gradescope = submissionAt(result.file, submitters);
       if (gradescope) result.gradescope = gradescope;
-      judged[index] = why !== null && needsSalt(result) ? unsalted(result) : result;
+      judged[index] = saltProblem !== null && needsSalt(result) ? unsalted(result) : result;
       done += 1;
       if (performance.now() - last < Math.max(TABLE_UPDATE_MS, done)) {
         if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
@@ -399,7 +417,6 @@ export async function judge(): Promise<void> {
     },
   };
   await judgeAll(jobs, judging, () => new CoreWorker());
-  // A newer call may have taken over.
   if (cancel !== cancelling.signal) return;
   show();
   batch(() => {
@@ -408,7 +425,7 @@ export async function judge(): Promise<void> {
   });
 }
 
-/** Custom exercises, of the assignment that is being graded, and the dropped ones that it lacks. */
+/** The texts of the teacher's own tasks: those in the graded assignment, and the dropped ones that it lacks. */
 async function ownTextsNow(): Promise<string[]> {
   const ofAssignment = ownTexts(
     droppedAssignment.value ?? tasksSetUp(await bundledExercises().catch(() => [])),
@@ -416,7 +433,7 @@ async function ownTextsNow(): Promise<string[]> {
   return [...tasksById([...droppedTasks.value.values(), ...ofAssignment]).values()];
 }
 
-/** A link from long ago must not replace the assignment's exercise, or a bundled one. */
+/** The exercises that were shared by their own link, except those with the ID of a bundled one or of one in `texts`. */
 async function linkedBesides(texts: readonly string[]): Promise<Map<string, string>> {
   const others = linkedExercises();
   for (const { id } of await bundledExercises().catch(() => [])) others.delete(id);

@@ -50,7 +50,7 @@ function asDropped({ path, content }: Unpacked<Bytes>): Dropped {
   return { name: path, file: null, bytes: content };
 }
 
-/** Takes out each record, and gives its date to the files beside it. */
+/** Removes each record (a hidden file with dates and drafts), and gives its first date to the files beside it. */
 async function withDates(files: readonly Dropped[]): Promise<DatedFile[]> {
   const dates = new Map<string, number | undefined>();
   for (const record of files.filter(({ name }) => isRecordFile(name))) {
@@ -62,7 +62,7 @@ async function withDates(files: readonly Dropped[]): Promise<DatedFile[]> {
   return others.map((file) => ({ ...file, startedAt: dates.get(parentOf(file.name)) }));
 }
 
-/** Namesakes' zips have the same name. One that differs from a known zip gets a number, so that it is another upload. */
+/** Renames a second, different "ann-lee.zip" to "ann-lee (2).zip", because it may be from another Ann Lee. */
 export async function withZipsApart(
   files: readonly DatedFile[],
   known: ReadonlyMap<string, DatedFile>,
@@ -73,8 +73,10 @@ export async function withZipsApart(
 
   const byZip = indexBy(files, ({ name }) => [zipOf(name)]);
   for (const [zip, own] of byZip) {
-    if (!knownZips.has(zip) || uploadersOf([{ file: own[0]!.name, studentName: '' }]).flat().length > 0)
-      continue;
+    if (!knownZips.has(zip)) continue;
+
+    const hasUploader = uploadersOf([{ file: own[0]!.name, studentName: '' }]).flat().length > 0;
+    if (hasUploader) continue;
 
     const nameIn = (other: string, { name }: DatedFile): string => other + name.slice(zip.length);
     async function isKnownAs(other: string): Promise<boolean> {

@@ -1,4 +1,7 @@
-/** Reads a class: a platform's gradebook, any other table, or a list of names. */
+/**
+ * Reads a class list: a platform's gradebook, any other table, or a list of names. An "entry" is one student's row.
+ * "Clues" are the submissions' names and IDs, which show the columns that name the students.
+ */
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { decoded, NoText } from '../../../files/decoded';
 import type { Worksheet } from '../../../files/workbook';
@@ -66,6 +69,7 @@ function delimiterOf(text: string): string {
   for (const delimiter of ['\t', ';', '|', ',']) {
     const rows = parseRows(text, delimiter, { preview: TOP_ROWS, skipEmptyLines: true }).data;
     const splitsMost = rows.filter((row) => row.length > 1).length > rows.length / 2;
+    // Known headings count most. The score is even if most rows stay whole, and such a tie goes to the comma.
     const score = 2 * headerIn(rows).headings + Number(splitsMost);
     if (score > best.score || (score === best.score && score % 2 === 0)) best = { delimiter, score };
   }
@@ -190,7 +194,7 @@ function personIn(
   return { name: names[0] ?? '', names, ids: [...new Set(ids)].filter((id) => wordsOf(id).length > 0) };
 }
 
-/** A single such row may be a student who has only one name. */
+/** A single row that looks like a description may be a student who has only one name. */
 const MIN_DESCRIPTIONS = 2;
 const MAX_DESCRIPTIONS = 3;
 

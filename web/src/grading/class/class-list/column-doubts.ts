@@ -1,4 +1,4 @@
-/** Why the proposed columns of a class list cannot be used without asking the teacher. */
+/** Says why the teacher must confirm the proposed columns. A "fit" is a column in which submissions were found. */
 import { isWithin, mostAre, type Fit } from './column-fits';
 import type { ClassList } from './class-list';
 import { nameOfColumns, textIn, widthOf } from './cells';
@@ -16,7 +16,7 @@ export function columnDoubts(classList: ClassList): string[] {
     );
 }
 
-/** Under a heading that we don't know, the names may be those of partners, while another column has the students. */
+/** The chosen fits that are only a guess. Under an unknown heading, the names may be those of lab partners. */
 function guessedFits(classList: ClassList): Fit[] {
   const { fits, headed, studentColumns } = classList;
   const known = [...headed.ids, ...headed.names, ...headed.preferred];

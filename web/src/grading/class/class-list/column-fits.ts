@@ -1,4 +1,7 @@
-/** Looks up each submission's name or ID in every column of a class list, and in the columns that may share a name. */
+/**
+ * Looks up the submissions' names and IDs in each column of a class list, and in pairs and triples such as first name
+ * and surname. A "fit" is one such choice of columns, with the rows that the submissions find there.
+ */
 import { formsOf, lettersOf, wordsOf } from '../names/names';
 import { isEmptyRow, textIn, widthOf, type Cells } from './cells';
 import { idsInCell, isText, nameIn, RowIndex } from './row-index';
@@ -14,7 +17,7 @@ export interface Fit {
   submitters: Set<number>;
 }
 
-/** The pairs of more columns than these would take long to try. */
+/** Only this many columns are combined in pairs, because trying more would be slow. */
 const MAX_NAME_COLUMNS = 12;
 
 /** The columns with words of these texts. Canvas and Chinese write a name without spaces, so its two ends count too. */
@@ -58,7 +61,8 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
         ids: columns.length === 1 ? idsInCell(cells[columns[0]!]) : [],
       })),
     );
-    // Words from two people's whole names can add up to a third person's.
+    // If one column already has whole names, a similar name proves nothing: "Ann Lee" beside "Bo Kim" has the words of
+    // "Ann Kim". Triples need exact names too.
     const parts = singles.filter((single) => columns.includes(single.columns[0]!));
     const needsExact =
       columns.length > 2 || parts.some((part) => part.submitters.size > submitters.length / 4);
@@ -67,6 +71,7 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
     for (const text of texts) {
       const exact = index.exactly(text);
       const fitting = new Set([...exact, ...(needsExact ? [] : index.similarTo(text))].map(({ row }) => row));
+      // A combination gets no credit for a row that one of its columns finds alone.
       for (const row of parts.flatMap((part) => part.rowsByText.get(text) ?? [])) fitting.delete(row);
       if (fitting.size === 0) continue;
 
@@ -82,9 +87,9 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
   const all = Array.from({ length: widthOf(body) }, (_, column) => column);
   const singles = all.map((column) => fitOf([column]));
 
-  const named = columnsWithWords(body, all, texts);
-  const pairs = named.flatMap((first) =>
-    named.filter((second) => second > first).map((second) => fitOf([first, second], singles)),
+  const nameColumns = columnsWithWords(body, all, texts);
+  const pairs = nameColumns.flatMap((first) =>
+    nameColumns.filter((second) => second > first).map((second) => fitOf([first, second], singles)),
   );
 
   // A few similar names prove nothing if one of the two columns fits more people in another way.
@@ -99,8 +104,8 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
   // A third column has a patronymic, a second surname, or a prefix such as "de".
   const addsToPairs = (triple: Fit): boolean =>
     pairs.every((pair) => !isWithin(pair.columns, triple.columns) || byFit(triple, pair) < 0);
-  const triples = named
-    .filter((first) => named.includes(first + 2))
+  const triples = nameColumns
+    .filter((first) => nameColumns.includes(first + 2))
     .map((first) => fitOf([first, first + 1, first + 2], singles))
     .filter(addsToPairs);
 

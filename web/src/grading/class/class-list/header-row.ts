@@ -1,4 +1,4 @@
-/** Finds a class list's header without knowing its words: it differs from the rows of the students who submitted. */
+/** Finds a class list's header row in any language, by how it differs from the rows of students who submitted. */
 import type { Fit } from './column-fits';
 import { wordsOf } from '../names/names';
 import { hasRoomFor, headingOf, isId, textIn, TOP_ROWS, widthOf, type Cells } from './cells';
@@ -18,7 +18,7 @@ function contentOf(cell = ''): Content {
  */
 const WEIGHTS: Record<Content, number> = { email: 2, ID: 1, number: 1, nothing: 1, text: 0 };
 
-/** With less evidence, the row stays a student, who would otherwise get no grade. */
+/** With less evidence, the row counts as a student. A student who is mistaken for the header would get no grade. */
 const MIN_EVIDENCE = 2;
 
 /** What all these rows have in each column. Undefined where they differ. */
@@ -48,6 +48,7 @@ export function headerByContent(rows: readonly Cells[], { columns, rowsByText }:
   function evidenceOf(row: Cells): number {
     const name = textIn(row, columns);
     let evidence = 0;
+    // One word above whole names, or a word above IDs, suggests a heading. "Dee Fox" suggests a student.
     if (columns.length === 1 && haveSeveralWords && wordsOf(name).length === 1) evidence += 1;
     if (contents[columns[0]!] === 'ID') evidence += 1;
     if (columns.length === 1 && CAPITALIZED_WORDS.test(name)) evidence -= 1;

@@ -1,4 +1,4 @@
-/** Where a class list has its header, its names and its IDs: as the teacher chose, or else as we propose. */
+/** Finds a class list's header and its columns of names and IDs: as the teacher chose, or else as we propose. */
 import { fitsIn, hasPartsOfNames, isWithin, mostAre, type Fit } from './column-fits';
 import { headerByContent } from './header-row';
 import { formatOf } from './formats';
@@ -31,6 +31,7 @@ export interface Layout {
   studentColumns: number[];
   /** The columns, or groups of columns, that each spell a whole name. The first one is shown. */
   nameColumns: number[][];
+  /** The columns under known headings. */
   headed: Headed;
   /** The column with the platform's IDs, or -1. */
   platformColumn: number;
@@ -85,7 +86,7 @@ function nameColumnsIn(head: readonly string[]): number[] {
   const [first] = columnsLike(HEADINGS.first, head);
   const [last] = columnsLike(HEADINGS.last, head);
   const full = columnsLike(HEADINGS.full, head).at(-1);
-  // Beside "First name" or "Surname" alone, "Name" is the other half.
+  // If the table has only one of "First name" and "Surname", a column "Name" has the other half of the name.
   const halves = [first ?? full, last ?? full];
   return [...new Set(halves)].filter((column) => column !== undefined);
 }
@@ -143,8 +144,8 @@ export function layoutOf(rows: readonly string[][], clues: Clues, choice?: Colum
   const bodyBelow = (header: number) => rows.slice(header + 1).filter((row) => !isEmptyRow(row));
 
   let header = choice?.header ?? headerIn(rows).header;
-  const isOpen = choice?.header === undefined;
-  if (isOpen && header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] !== null) header = 0;
+  const mayChooseHeader = choice?.header === undefined;
+  if (mayChooseHeader && header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] !== null) header = 0;
 
   const [platform, platformColumn] = header < 0 ? [null, -1] : platformOf(rows[header]!, bodyBelow(header));
   let headed = headedIn(rows[header] ?? [], bodyBelow(header), platformColumn);
@@ -157,7 +158,7 @@ export function layoutOf(rows: readonly string[][], clues: Clues, choice?: Colum
   const mayBeTitle =
     countFilled(rows[header] ?? []) === 1 && bodyBelow(header).some((row) => countFilled(row) > 1);
   if (mayBeTitle && fits[0]) headed = { ...headed, names: [], preferred: [] };
-  if (isOpen && fits[0] && (header < 0 || mayBeTitle))
+  if (mayChooseHeader && fits[0] && (header < 0 || mayBeTitle))
     header = Math.max(header, headerByContent(rows, fits[0], clues.title));
 
   const { columns, doubts } = proposalFor(rows, header, fits, headed);

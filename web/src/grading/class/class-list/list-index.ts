@@ -1,4 +1,4 @@
-/** Finds the rows that one name, one ID or one folder's name fits. `matching.ts` decides what that proves. */
+/** Finds the rows ("entries") of a class list that a typed name, an ID or a folder's name fits. */
 import { indexBy, lookUp } from '../names/index-by';
 import {
   fitsName,
@@ -15,7 +15,7 @@ import {
 import { schoolIdsOf, type ClassList, type ListEntry } from './class-list';
 import { RowIndex } from './row-index';
 
-/** What a student typed, or what an upload's name says. */
+/** A text such as "Ann Lee 2026100", split into a name and IDs, with the rows that each part fits. */
 export interface Reading {
   /** Without the IDs. */
   name: string;
@@ -71,6 +71,7 @@ export class ListIndex extends RowIndex<ListEntry> {
     return lookUp(this.#byPlatformId, ids);
   }
 
+  /** Tries several ways to split the text into a name and IDs, and returns the first that finds a row. */
   read(text: string): Reading {
     const reading = (name: string, ids: readonly string[]): Reading => ({
       name: name.trim(),
@@ -79,15 +80,17 @@ export class ListIndex extends RowIndex<ListEntry> {
       byName: this.named(name),
     });
 
-    // A name may have a digit, and a login may have none.
+    // First try the whole text as an ID and as a name. A name may have a digit, and a login may have none.
     const asId = reading('', [keyOfName(text)]);
     const asName = reading(text, []);
     if (asId.byId.length > 0) return { ...asId, byName: asName.byName };
     if (asName.byName.length > 0) return asName;
 
+    // "Ann Lee 2026100": the words with a digit or an "@" are IDs.
     const apart = reading(withoutIds(text), idsIn(text));
     if (apart.byId.length > 0) return apart;
 
+    // "Ann Lee_s123" or "Ann Lee (alee)": the ID is joined to the name, or has no digit.
     const joined = splitsOf(text).filter(({ id }) => this.withId([id]).length > 0);
     const split = [...joined, ...loginSplitsOf(text)].find(({ id, name }) => {
       const isLongNumber = id.length >= MIN_JOINED_ID_LENGTH && /\d/.test(id);
@@ -96,11 +99,12 @@ export class ListIndex extends RowIndex<ListEntry> {
     if (split) return reading(split.name, [split.id]);
     if (apart.byName.length > 0) return apart;
 
+    // "Ann Lee123": the name is on the list, but the number is not.
     const withNumber = splitsOf(text).find(({ id, name }) => /^\d+$/.test(id) && this.named(name).length > 0);
     return withNumber ? reading(withNumber.name, [withNumber.id]) : apart;
   }
 
-  /** For the IDs that a platform has from the school. A column of logins without digits looks like names. */
+  /** Looks up an account's IDs. A login such as "alee" has no digit, so the list may have stored it as a name. */
   readIds(ids: readonly string[]): Reading {
     const spelledAs = (login: string) => this.named(login).filter(({ names }) => names.includes(login));
     const byId = [...new Set([...this.withId(ids), ...ids.flatMap(spelledAs)])];
@@ -182,12 +186,13 @@ export class ListIndex extends RowIndex<ListEntry> {
     const byName = phrases.flatMap((phrase) => this.named(phrase));
     const bySimilarName = phrases.flatMap((phrase) => this.similarTo(phrase));
 
-    const entries = [...new Set([byId, byName, bySimilarName].find(({ length }) => length > 0))];
+    const strongest = [byId, byName, bySimilarName].find(({ length }) => length > 0);
+    const entries = [...new Set(strongest)];
     this.#bySegment.set(segment, entries);
     return entries;
   }
 
-  /** A folder counts as typed if its name has only a student's name or ID, or both. */
+  /** Reads a folder's name like a typed text. Undefined unless it has only a student's name or ID, or both. */
   readFolder(segment: string): Reading | undefined {
     const reading = this.read(withoutExtension(segment));
     const { name, ids, byId, byName } = reading;

@@ -1,4 +1,9 @@
-/** Proposes the columns that name a class list's students, and says what is doubtful about them. The teacher decides. */
+/**
+ * Proposes the columns that name a class list's students, and lists doubts for the teacher, who decides.
+ *
+ * It chooses among fits: columns in which some submissions' names or IDs were found. A wrong column can fit too. For
+ * example, "Lab partner" also has students' names, but each in another student's row.
+ */
 import { hasPartsOfNames, isWithin, mostAre, type Fit } from './column-fits';
 import { isEmptyRow, nameOfColumns, textIn, type Cells } from './cells';
 import { isText } from './row-index';
@@ -17,18 +22,19 @@ export interface Proposal {
   doubts: string[];
 }
 
-/** A column that disputes at most this share of a better one's names does so by coincidence, as a father's name may. */
+/** Up to this share of names may be in different rows of two columns by chance, as with a column of fathers. */
 const MINOR_SHARE = 0.25;
 
 const MAX_DOUBTS = 3;
 
-/** The names and IDs that lead to different rows in the two. */
+/** The names and IDs that both fits find, but in different rows. */
 function disputedTexts(one: Fit, other: Fit): string[] {
   const isDisputed = (text: string): boolean =>
     other.rowsByText.get(text)?.every((row) => !one.rowsByText.get(text)!.includes(row)) ?? false;
   return [...one.rowsByText.keys()].filter(isDisputed);
 }
 
+/** A row in which `one` finds the text and `other` does not. `other` must have the text. */
 const rowOnlyIn = (one: Fit, other: Fit, text: string): number | undefined =>
   one.rowsByText.get(text)?.find((row) => !other.rowsByText.get(text)!.includes(row));
 
@@ -46,6 +52,7 @@ export function proposalFor(
   const titleOf = (columns: readonly number[]): string => nameOfColumns(rows[header] ?? [], columns);
 
   const known = [...headed.ids, ...headed.names];
+  /** The share of the fit's columns that are under a known heading. */
   const headedShare = ({ columns }: Fit): number =>
     columns.filter((column) => known.includes(column)).length / columns.length;
 
@@ -57,12 +64,13 @@ export function proposalFor(
   const fitting = new Set(fits.flatMap(({ rowsByText }) => [...rowsByText.values()].flat()));
   const students = rows.slice(rows.findIndex((_, row) => fitting.has(row))).filter((row) => !isEmptyRow(row));
 
-  // A tutor's name is repeated, and a partner's column is often empty.
+  // A fit is sparse if it has few different values. Tutors' names repeat, and a column of partners is often empty.
   const countValues = ({ columns }: Fit): number =>
     new Set(students.map((row) => textIn(row, columns)).filter(Boolean)).size;
   const sparse = new Set(fits.filter((fit) => countValues(fit) < students.length / 2));
 
-  // In a typed list, each line may have its name in another place.
+  // Leave out halves of names, and sparse columns under unknown headings. A list without a header keeps its sparse
+  // columns, because each line may have its name in another place. Known headings come first.
   const candidates = fits
     .filter(
       ({ columns }) =>
@@ -88,6 +96,7 @@ export function proposalFor(
     return `The columns disagree: “${text}” is row ${row + 1} by ${titleOf(fit.columns)}, but row ${otherRow + 1} by ${titleOf(rival.columns)}.`;
   }
 
+  // Reject each candidate that does not win all of its disputes.
   const doubts: string[] = [];
   const rejected: Fit[] = [];
   for (const [nth, fit] of candidates.entries()) {
@@ -105,7 +114,7 @@ export function proposalFor(
   const isRejected = rejected.some(({ columns }) => isPreferred(columns));
   const preferred = isRejected ? [] : headed.preferred;
 
-  // More names that find nobody new, such as a tutor's or a father's, would only make a name fit two rows.
+  // A further column of names is spare if it finds nobody new. Using it would only make some names fit two rows.
   const allNames = undisputed.filter((fit) => hasNames(fit.columns));
   const spare = allNames.filter(
     (fit, nth) => headedShare(fit) < 1 && !findsMore(fit, allNames.slice(0, nth)),
@@ -119,7 +128,9 @@ export function proposalFor(
     if (text !== undefined) doubts.push(disagreement(text, main!, fit));
   }
 
-  const own = main && headedShare(main) === 0 && preferred.length > 0 ? preferred : (main?.columns ?? []);
+  // The columns that most likely have the students' own names.
+  let own = main?.columns ?? [];
+  if (main && headedShare(main) === 0 && preferred.length > 0) own = preferred;
 
   for (const [nth, fit] of kept.entries()) {
     const { columns } = fit;

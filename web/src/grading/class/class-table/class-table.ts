@@ -1,4 +1,8 @@
-/** Arranges the results of submissions as a class table of students by tasks. A task is an exercise or a step. */
+/**
+ * Builds the class table, which has a line for each student and a column for each task (an exercise or a coding step).
+ * `classTableOf` finds each file's student, applies the teacher's marks (her manual grading decisions), and adds up the
+ * totals. A total stays blank while it may be wrong, and a remark tells the teacher why.
+ */
 import { pointsOf, type Points, type TaskName } from '../../../share/assignment';
 import { isJsonOrZip } from '../../../share/submission-files';
 import { placed, unjudged, type Placed, type Result } from '../../results';
@@ -48,6 +52,7 @@ import { uploadsOf } from '../submissions/uploads';
 import { isFromUnknownVersion, UNKNOWN_VERSION, withNewerQuestions } from './unknown-versions';
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
 
+/** One graded file, as a row in the list of submissions. */
 export interface Row extends Placed {
   /** The number that alike submissions share, from 1; 0 if there are none. */
   group: number;
@@ -65,7 +70,7 @@ export function rowsOf(results: readonly Result[]): Row[] {
 }
 
 export interface Column extends TaskName {
-  /** False for a task that the assignment did not set. It is left out of totals, and nobody misses it. */
+  /** False for a task that is not in the assignment. It adds nothing to totals, and is never listed as missing. */
   counts: boolean;
   /** What a score of 1 is worth. */
   points: number;
@@ -166,7 +171,7 @@ export function skippedFile(path: string, submitters: SubmittersByFolder): Resul
   return { ...unjudged(path, reason), ...(gradescope && { gradescope }) };
 }
 
-/** A student who uploaded only a PDF has not submitted nothing. */
+/** The skipped files of accounts that uploaded nothing else. A student who sent only a PDF must still be listed. */
 function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Row[] {
   if (skipped.length === 0) return [];
   const known = new Set(rows.flatMap(({ uploaders }) => uploaders.map(({ key }) => key)));
@@ -212,7 +217,7 @@ export function classTableOf(rows: readonly Row[], gradingOptions: GradingOption
     gradingOptions,
   );
   const students = identified.map(({ student, own, doubts }) =>
-    graded(student, own, doubts, columns, gradingOptions),
+    gradeStudent(student, own, doubts, columns, gradingOptions),
   );
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
@@ -227,6 +232,7 @@ export function classTableOf(rows: readonly Row[], gradingOptions: GradingOption
 
 const NO_MARKS: Marks = new Map();
 
+/** Grades the answers from before the teacher's edit by her current answer key. */
 function withAnswersKept(row: Row): Row {
   if (!row.items?.some(canBeKept)) return row;
 
@@ -319,8 +325,8 @@ export function resultIn(row: Row): Result {
   return result;
 }
 
-/** The points that the teacher gave for a task that the student did not submit. */
-function excused(student: Identified<Row>, exercise: string, own: Marks): Row[] | undefined {
+/** A stand-in result with the teacher's points for a task that the student did not submit, if she gave any. */
+function excusedResult(student: Identified<Row>, exercise: string, own: Marks): Row[] | undefined {
   const missing = own.size > 0 && missingResult(student, exercise);
   if (!missing) return undefined;
 
@@ -332,7 +338,8 @@ function excused(student: Identified<Row>, exercise: string, own: Marks): Row[] 
   return [withOverride(missing, { share: mark.share, comment: mark.comment, at: mark.at })];
 }
 
-function graded(
+/** Adds the cells, total and remarks. `own` has the student's marks, and `doubts` those that may be hers. */
+function gradeStudent(
   student: Identified<Row>,
   own: Marks,
   doubts: readonly UnclearMark[],
@@ -341,7 +348,7 @@ function graded(
 ): Student {
   const byTask = indexBy(student.files, ({ exercise }) => [exercise]);
   const cells = columns.map(({ id }) => {
-    const files = byTask.get(id) ?? excused(student, id, own);
+    const files = byTask.get(id) ?? excusedResult(student, id, own);
     if (!files) return null;
     return { ...counted(files, countsLatestOf(files, gradingOptions) ? uploadOrderOf : undefined), files };
   });
@@ -371,7 +378,7 @@ function graded(
     ...rejectionReasons(answered).map((text): Remark => ({ kind: 'rejected', text })),
   ];
 
-  // A file that does not even name its task may hold whatever is missing, or a correction.
+  // An unreadable file may hold a missing answer or a correction. So it blanks the total if the work has such a gap.
   const hasGaps =
     missing.length > 0 ||
     assigned.some(
@@ -449,7 +456,7 @@ const hasUnansweredQuestion = ({ items = [] }: Row): boolean =>
 
 const isUnmarkedText = (item: Item): boolean => hasText(item) && item.share === undefined;
 
-/** A person may see the right number in "about 150". */
+/** Points out answers such as "about 150". The grader cannot read them as a number, but the teacher may accept them. */
 function numberRemarks(tasks: readonly Answered[]): Remark[] {
   return tasks.flatMap(({ title, result }) => {
     const items = result.override ? [] : (result.items ?? []);
@@ -471,7 +478,7 @@ function lateRemarks({ files, entry }: Identified<Row>): Remark[] {
   return [{ kind: 'late', text: `${source} marked the upload as late. No points were deducted.` }];
 }
 
-/** A student may have learned the right answer after the deadline. */
+/** Points out answers that a late upload changed, because the student may have learned them after the deadline. */
 function lateChangeRemarks(task: Cell & Answered, student: Identified<Row>): Remark[] {
   if (task.files.length < 2) return [];
 
@@ -525,7 +532,7 @@ function editRemarks(tasks: readonly Answered[]): Remark[] {
   return texts.map((text) => ({ kind: 'edited', text }));
 }
 
-/** Each name gets its own puzzles, and their `sequence` tells them apart. */
+/** Points out a student who answered under several names. Each name gets other puzzles, and so another `sequence`. */
 function mixedPuzzleRemarks(cells: readonly Cell[]): Remark[] {
   const isMixed = ({ sources, files }: Cell): boolean =>
     sources.length > 0 && new Set(files.filter(wasJudged).map(({ sequence }) => sequence)).size > 1;

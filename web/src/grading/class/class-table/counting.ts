@@ -1,4 +1,9 @@
-/** What counts when a student submits a task several times: on the page, in `verify` and in the autograder. */
+/**
+ * Chooses what counts when a student submits a task several times. The page, `verify` and the autograder share this.
+ *
+ * Normally the best result counts. But where an answer can be guessed, such as a multiple choice, the worst one counts,
+ * or a student could submit every option. The teacher can choose to count the latest guess instead.
+ */
 import { kindOfSet } from '../../../share/generated-set';
 import type { Result } from '../../results';
 import { isAnswered, withItems, type Item } from '../marks/items';
@@ -17,13 +22,13 @@ const NOT_JUDGED: readonly Result['verdict'][] = [
 
 export const wasJudged = ({ verdict }: Pick<Result, 'verdict'>): boolean => !NOT_JUDGED.includes(verdict);
 
-/** In these kinds of task the worse answer counts, or a student could submit every possible one. */
+/** The kinds of task whose answers can be guessed. */
 const GUESSED: readonly string[] = ['bug', 'predict', 'puzzles', 'what-if'];
 
 const isGuess = ({ kind, verdict }: Result): boolean =>
   GUESSED.includes(kind) && (verdict === 'solved' || verdict === 'unsolved');
 
-/** The parts of a "What if?" task are the verdict and, after "Loses data", the run. Nobody guesses a valid run. */
+/** Whether a "What if?" answer's second part, a run that loses data, is valid. Nobody can guess such a run. */
 const showsLoss = ({ kind, parts }: Result): boolean => kind === 'what-if' && parts[1]?.met === true;
 
 /** Null if the part has no answer. */
@@ -111,14 +116,15 @@ function countedByRule<File extends Result>(
 ): Counted<File> {
   const sorted = files.toSorted(bestFirst);
   const withQuestions = sorted.filter(({ items }) => items);
-  if (withQuestions.length > 0) return mixed(withQuestions, orderOf);
+  if (withQuestions.length > 0) return combineQuestions(withQuestions, orderOf);
 
   const guesses = sorted.some(showsLoss) ? [] : sorted.filter((file) => isGuess(file) && !lacksVerdict(file));
   const worst = guesses.at(-1);
   if (!worst) return { result: sorted[0]!, rule: 'best', sources: [], hasConflict: false };
-  if (worst.kind === 'puzzles') return combined(guesses.toReversed(), orderOf);
+  if (worst.kind === 'puzzles') return combinePuzzles(guesses.toReversed(), orderOf);
 
-  // An edit voids wrong predictions and keeps right ones, which must not reward a student who has submitted both.
+  // After the teacher edits a prediction task, a right answer still counts, and a wrong one gets "other-version". A
+  // student who submitted both must not gain from that, so the wrong ones are compared as guesses too.
   if (worst.kind === 'predict' && guesses.every(({ edited }) => edited)) {
     const voided = sorted.filter(({ verdict }) => verdict === 'other-version');
     const { file: chosen = worst } = chosenGuess([...voided, ...guesses], ({ score }) => score, orderOf);
@@ -137,7 +143,7 @@ export const hasUnansweredPuzzle = (result: Result): boolean =>
   result.kind === 'puzzles' && result.parts.some((_, nth) => scoreOfPart(result, nth) === null);
 
 /** Chooses an answer for each puzzle by itself. An unanswered puzzle is no guess. */
-function combined<File extends Result>(
+function combinePuzzles<File extends Result>(
   worstFirst: readonly File[],
   orderOf?: UploadOrder<File>,
 ): Counted<File> {
@@ -151,6 +157,7 @@ function combined<File extends Result>(
   const rule = choices.some(({ isByOrder }) => isByOrder) ? 'latest' : 'combination';
 
   const scores = sources.map((file, nth) => scoreOfPart(file, nth));
+  // If one file already has all the chosen scores, no combined result has to be built.
   const complete = worstFirst.find((file) => scores.every((score, nth) => score === scoreOfPart(file, nth)));
   if (complete) return { result: complete, rule, sources, hasConflict };
 
@@ -169,7 +176,10 @@ function combined<File extends Result>(
 }
 
 /** Chooses an answer for each of a teacher's questions by itself. */
-function mixed<File extends Result>(files: readonly File[], orderOf?: UploadOrder<File>): Counted<File> {
+function combineQuestions<File extends Result>(
+  files: readonly File[],
+  orderOf?: UploadOrder<File>,
+): Counted<File> {
   const first = files[0]!;
   const choices = first.items!.map((item) => chosenItem(item, files, orderOf));
 
@@ -186,7 +196,7 @@ function mixed<File extends Result>(files: readonly File[], orderOf?: UploadOrde
   };
 }
 
-/** The first file has the item. */
+/** Chooses the answer that counts for one question or goal. At least the first file must have that item. */
 function chosenItem<File extends Result>(
   { id, kind }: Item,
   files: readonly File[],
@@ -200,13 +210,14 @@ function chosenItem<File extends Result>(
   const answered = preferred(all, ({ item }) => isAnswered(item));
   const graded = preferred(answered, ({ item }) => !item.changed);
 
-  // A run may hold in versions that its student never saw, so only a question shows which version is the newest.
+  // Only answers to the question's newest version count. Goals are exempt: a run may also be valid in a version that
+  // the student never saw, so its version does not show which file is newer.
   const versionOf = ({ item }: { item: Item }): number => item.earlier ?? Infinity;
   const newest = graded.reduce((highest, one) => Math.max(highest, versionOf(one)), 0);
   const candidates = kind === 'goal' ? graded : graded.filter((one) => versionOf(one) === newest);
   const shareOf = ({ item }: { item: Item }): number => item.share ?? 0;
 
-  // Which one is the best or the worst is not known until each has its share.
+  // If an answer has no points yet, nobody knows which is best or worst. Return that one, so that the total waits.
   const unmarked = candidates.find(({ item }) => item.share === undefined);
   if (unmarked) return { ...unmarked, hasConflict: false, isByOrder: false };
 

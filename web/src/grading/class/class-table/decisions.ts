@@ -1,4 +1,4 @@
-/** Lists where the teacher has overruled the grader for a student, and which of her overrides have lapsed. */
+/** Remarks on the teacher's decisions for a student. Her points "lapse" when another answer counts instead. */
 import { pointsEarned } from './counting';
 import { decisionOn, hasText, outcomeOf, shownPoints, type Item } from '../marks/items';
 import { assignmentOf, isOverride, questionOf, taskId, WHOLE_TASK, type Marks } from '../marks/marks';
@@ -19,7 +19,7 @@ export function decisionRemarks(tasks: readonly Answered[]): Remark[] {
     if (!result.override) return (result.items ?? []).flatMap((item) => decisionText(task, item) ?? []);
 
     const given = `${pointsEarned(result, points)} of ${points}`;
-    // No answer ties the points for a missing task to this year's class.
+    // Points for a missing task may be left over from an earlier year, so the remark shows their date.
     const when = taskId(result).kind === 'missing' ? ` on ${dateOfMark(result.override)}` : '';
     return withComment(`You gave ${given} for “${title}”${when}`, result.override.comment);
   });
@@ -47,7 +47,7 @@ function decisionText(task: Answered, item: Item): string | null {
   }
 }
 
-/** An override belongs to one answer, and lapses when another answer counts. `marks` are the student's own. */
+/** A remark for each override that no longer counts. `marks` has only this student's marks. */
 export function lapseRemarks(tasks: readonly Answered[], marks: Marks): Remark[] {
   const overrides = [...marks.values()].filter((mark) => isOverride(mark) && mark.share !== null);
   overrides.sort((one, other) => other.at - one.at);

@@ -15,7 +15,7 @@ export interface Answered extends Counted<Result> {
   isAssigned: boolean;
 }
 
-/** A file that only waits for marks has had its other answers graded. */
+/** A file with items has a score even while its written answers wait for the teacher, because the rest is graded. */
 const hasScore = (file: Result): boolean => wasJudged(file) || file.items !== undefined;
 
 /** A file that could not be judged only matters while it might raise the score. */
@@ -39,7 +39,7 @@ export function otherAssignmentReason(
   return `${subject} is for another assignment, “${other.title}”.`;
 }
 
-/** Only an assignment's file can confirm the salt. Without it, a wrong seed is no evidence against the student. */
+/** Only the assignment's file can confirm its secret salt. Without it, "wrong-seed" may be the teacher's mistake. */
 function unknownSaltReason(files: readonly Result[]): string | null {
   // Another file for the same task proves the salt. `unjudgedFiles` then decides whether the stray one matters.
   const proved = new Set(files.filter(hasScore).map(({ exercise }) => exercise));
@@ -94,7 +94,7 @@ export function changedQuestionsReason(tasks: readonly Answered[]): string | nul
     : `The submission is from before an edit that added or changed ${names.join(', ')}.`;
 }
 
-/** The tasks that could not be graded for any other reason. All tests of a project often share one. */
+/** The tasks that could not be graded, apart from version differences. Those with one reason are listed together. */
 export function ungradedTasks(tasks: readonly Answered[]): string[] {
   const byReason = indexBy(tasks, (task) => {
     const failed = unjudgedFiles(task).find(({ verdict }) => verdict !== 'other-version');

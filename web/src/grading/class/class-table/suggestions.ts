@@ -1,4 +1,4 @@
-/** Lists each piece of work with its row, or with the rows that the teacher can choose from. */
+/** Lists each submitter (one person's uploads) with its row of the class list, or the rows to choose from. */
 import { indexBy } from '../names/index-by';
 import type { ClassTable, Student } from './class-table';
 import type { Chosen } from '../students/hand-matches';

@@ -1,4 +1,4 @@
-/** A submission from a version that the teacher's assignment does not descend from. Its keys may have changed since. */
+/** Detects submissions for a version that the teacher's copy of the assignment lacks. Her keys may be out of date. */
 import { isSameAssignment, type AssignmentName } from '../../../share/assignment-id';
 import type { Result } from '../../results';
 
@@ -19,7 +19,8 @@ export function withNewerQuestions<File extends Result>(
 ): File {
   if (!file.items?.some(({ changed }) => changed)) return file;
 
-  // An older submission names only its questions' versions. A known one would have been graded, and not be `changed`.
+  // A file from an earlier release has no assignment version, and lists only its edited questions. If the teacher's
+  // copy knew that version of the question, the item would have been graded, and would not be `changed`.
   const isNewer = (question: string): boolean =>
     file.made_for?.version === undefined
       ? (file.edited_questions?.includes(question) ?? false)

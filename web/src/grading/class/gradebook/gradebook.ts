@@ -79,6 +79,8 @@ export function columnNamed(classList: ClassList, name: string): GradeColumn | n
 export function columnFor(classList: ClassList, title: string, max: number): GradeColumn | null {
   const columns = gradeColumns(classList);
   if (!canAddColumn(classList)) return columns.length === 1 ? columns[0]! : null;
+
+  // A column with exactly this title is the right one. If several have it, `named` is null.
   const named = columnNamed(classList, title || DEFAULT_TITLE);
   if (named?.index !== null) return named;
 
@@ -87,24 +89,27 @@ export function columnFor(classList: ClassList, title: string, max: number): Gra
     const [ours, theirs] = [phrase(title), phrase(titleIn(classList, heading))];
     return ours.includes(theirs) || theirs.includes(ours);
   };
+
   // Anything less than the exact title may be another assignment, whose grades must not be replaced.
   const isUnused = ({ index }: GradeColumn): boolean =>
     studentRows(classList).every((row) => isBlank(row[index!]) || isExcused(row[index!]));
+
   let likely = columns.filter(resemblesTitle);
   if (likely.length === 0 && classList.platform === null) {
     likely = columns.filter((column) => GRADE_HEADING.test(headingOf(column.heading)) && isUnused(column));
     if (likely.length === 0) return named;
   }
   if (columns.length === 0) return named;
-  // Among several assignments, equal points are too often a coincidence.
+
+  // An equal maximum counts only for a single column. Among several, it is too often a coincidence.
   if (columns.length === 1 && maximumOf(classList, columns[0]!) === max) likely = columns;
   return likely.length === 1 && isUnused(likely[0]!) ? likely[0]! : null;
 }
 
 const isExcused = (cell = ''): boolean => /^(ex|exempt)$/i.test(cell.trim());
 
-/** Leaves "-", "-2" and "- good work" alone: the platform would import the apostrophe as a change. */
-function guarded(cell: string, isName: boolean): string {
+/** Escapes a possible formula with an apostrophe. Skips "-2" and "- good", or the platform would import a change. */
+function withFormulaEscaped(cell: string, isName: boolean): string {
   const canCompute = /[=＝|]|\w[(（]|^\s*[@＠]|^\s*[+-]\w+[+*]|^\s*[+-].*\b\$?[a-z]{1,3}\$?\d/i.test(cell);
   return canCompute || (isName && !isBlank(cell)) ? withoutFormulas(cell) : cell;
 }
@@ -129,7 +134,7 @@ export interface Gradebook {
   pasteAdvice: string | undefined;
 }
 
-/** Undefined for a list with semicolons that has only whole numbers. Its spreadsheet may read 4.5 as a date. */
+/** Undefined for a list with semicolons and only whole numbers. Its spreadsheet may read 4.5 as a date, so we ask. */
 function decimalMarkOf({ platform, delimiter, rows }: ClassList): DecimalMark | undefined {
   if (platform !== null || delimiter === ',') return '.';
 
@@ -163,7 +168,7 @@ function rowsToSave(classList: ClassList, grade: GradeColumn): { rows: string[][
     const length = nth < header && !worksheet ? row.length : emptyRow.length;
     return Array.from({ length }, (_, place) => {
       const column = columns[place] ?? -1;
-      return guarded(row[column] ?? '', header < 0 || studentColumns.includes(column));
+      return withFormulaEscaped(row[column] ?? '', header < 0 || studentColumns.includes(column));
     });
   });
   return { rows, index };

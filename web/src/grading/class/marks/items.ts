@@ -1,4 +1,4 @@
-/** The score of a task with a teacher's own questions. Each question, and the goal, is an item with its own points. */
+/** Scores a task with a teacher's own questions. Each question, and the goal, is an "item" with its own points. */
 import type { GradedItem, SubmissionVerdict } from '../../../engine/protocol/exercise-protocol';
 
 export interface Item extends GradedItem {
@@ -42,11 +42,11 @@ export function hasKey({ kind }: Item): boolean {
 /** The goal's answer is a run, which every file has. */
 export const isAnswered = ({ kind, answer }: Item): boolean => kind === 'goal' || answer !== '';
 
-/** Whether the teacher has yet to keep or mark an answer from before her edit. */
+/** Whether the question changed after this answer. The teacher must mark it, or "keep" it for her key to grade. */
 export const awaitsKeeping = (item: Item): boolean =>
   item.changed === true && item.share === undefined && !hasText(item);
 
-/** An older key must not score a newer question. */
+/** False if the student had a newer question, because the teacher's answer key may not fit that one. */
 export const canBeKept = (item: Item): boolean => awaitsKeeping(item) && !item.newer;
 
 export const awaitsNewerKey = (item: Item): boolean => awaitsKeeping(item) && item.newer === true;
@@ -54,7 +54,8 @@ export const awaitsNewerKey = (item: Item): boolean => awaitsKeeping(item) && it
 /** An override beats an accepted answer, which beats the key. Not for a written text, which only has its mark. */
 export function withDecidedShare(item: Item): Item {
   const byKey = item.accepted ? 1 : item.automatic_share;
-  const share = item.override ?? (item.changed && !item.kept ? undefined : byKey);
+  const waitsForTeacher = item.changed && !item.kept;
+  const share = item.override ?? (waitsForTeacher ? undefined : byKey);
 
   const decided = { ...item };
   if (share === undefined) delete decided.share;

@@ -1,4 +1,4 @@
-/** Marks in a file, and in the browser's storage. There, all kinds have the same fields, and leave some empty. */
+/** Writes and reads the teacher's marks. A stored mark's kind follows from its `scope` and its empty fields. */
 import type { BadInput } from '../../../engine/protocol/protocol';
 import { readFile, type FileExtras } from '../../../share/format';
 import { listAt, integerAt, objectAt, textAt, ValidationError } from '../../../share/untrusted';
@@ -87,7 +87,8 @@ export function markAt(value: unknown, place: string): Mark {
   const mark = { ...ofTask, share, comment, at };
   if (scope === 'class') return { kind: 'accepted', ...mark, question, digest };
 
-  // Version 4 noted that a second account had this name. Like a mark that names its upload, it never goes by the name.
+  // Version 4 set `namesake` if a second account had this name. The account then stands in for the upload, so that the
+  // mark is never matched by name alone.
   const upload = optionalText('upload') ?? (fields['namesake'] === true ? uploader : undefined);
   const notFor = fields['not_for'] === undefined ? undefined : texts('not_for');
   const owner = {

@@ -1,6 +1,7 @@
 /**
- * A teacher's marks: points for written answers, overrides for one student, answers that she accepts from
- * everybody, and matches that she makes by hand. The page, `verify` and `merge` all apply them here.
+ * Defines marks, and applies them to results. The page, `verify` and `merge` share this. A mark is a decision that the
+ * teacher makes by hand: points for a written answer, points in place of the grader's (an override), an answer that she
+ * accepts from everybody, or whose work an upload is (a match). A `digest` is a hash of the marked answer.
  */
 import { isDerived } from '../../../share/assignment-id';
 import type { Placed, Result } from '../../results';
@@ -64,7 +65,7 @@ interface Kept {
 }
 
 export type Decision = (WrittenId | AcceptedId | (ItemId & Kept) | TaskId | MatchDecision) & {
-  /** Of the question's points, which an edit may change. Null if the teacher gave none, or removed them. */
+  /** A fraction of the full points, which an edit may change. Null if the teacher gave none, or removed them. */
   share: number | null;
   comment: string;
 };
@@ -92,7 +93,7 @@ export const WHOLE_TASK = '';
 
 export const questionOf = (id: MarkId): string => ('question' in id ? id.question : WHOLE_TASK);
 
-/** A derived identity changes with the title. */
+/** The assignment's identity, or "" if it has none of its own. A derived one would change with the title. */
 export const assignmentOf = ({ made_for }: Result): string =>
   made_for && !isDerived(made_for.identity) ? made_for.identity : '';
 
@@ -183,7 +184,7 @@ function markedItem(result: Markable, item: Item, ownMarks: Marks, all: Marks): 
   return withDecidedShare(marked);
 }
 
-/** Their file may be for another assignment, or a question may have been removed. */
+/** Counts the marks whose question is in no result. They may be for another assignment, or for a removed question. */
 export function countUnusedMarks(results: readonly Result[], marks: readonly Mark[]): number {
   const questions = new Set(
     results.flatMap((result) => {

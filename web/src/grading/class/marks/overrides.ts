@@ -1,4 +1,4 @@
-/** The points that a teacher sets for a whole task. The result keeps the grader's verdict, for when they lapse. */
+/** An override gives the teacher's points for a whole task. The grader's verdict is kept, so it can be restored. */
 import type { Result, TaskOverride } from '../../results';
 
 export function withOverride<File extends Result>(result: File, given: Omit<TaskOverride, 'graded'>): File {
@@ -21,7 +21,7 @@ export function withoutOverride<File extends Result>(result: File): File {
   return graded;
 }
 
-/** The teacher marks all of a student's files for a task at once. If one lacks her mark, it has other work. */
+/** The latest override, if every file has one. A file without one has work that the teacher has not seen. */
 export function overrideOfAll(files: readonly Result[]): TaskOverride | undefined {
   const overrides = files.flatMap(({ override }) => override ?? []);
   if (overrides.length < files.length) return undefined;

@@ -1,4 +1,8 @@
-/** Finds the student of each mark. If it cannot be sure, the teacher is asked. */
+/**
+ * Finds the student whom each mark is for. A mark is a manual grading decision, such as the points for a written
+ * answer. It records the marked upload, with its account, typed name and profile (a random ID from the student's
+ * browser). If that upload is no longer among the files, the other evidence decides, or else the teacher is asked.
+ */
 import { readyHomeworkNamed } from '../../ready-homework';
 import type { Placed } from '../../results';
 import { indexBy, lookUp } from '../names/index-by';
@@ -51,7 +55,7 @@ export function ownersOf(marks: Marks, theClass: Class<Placed>, startedAt?: Star
     if (isSure) for (const student of students) byStudent.get(student)!.set(keyOfAnswer(mark), mark);
     if (mark.kind !== 'written') continue;
 
-    // An equal text deserves equal points, whoever turns out to own the comment.
+    // The same text earns the same points, so every possible owner gets them. Only a sure owner gets the comment.
     for (const student of [...students, ...lookUp(byKey, mark.notFor ?? [])]) {
       const known = byStudent.get(student)!;
       if (!known.has(keyOfAnswer(mark))) known.set(keyOfAnswer(mark), { ...mark, comment: '' });
@@ -66,11 +70,13 @@ export function ownersOf(marks: Marks, theClass: Class<Placed>, startedAt?: Star
   return { byStudent, unclear: unclear.filter(({ waiting }) => waiting.length > 0) };
 }
 
+/** Whether the mark's owner matters. A written answer's points apply anyway, so only its comment needs an owner. */
 function isWorthAsking(mark: OwnMark): boolean {
   if (mark.kind === 'written') return mark.comment !== '';
   return mark.share !== null || (mark.kind === 'item' && mark.kept !== undefined);
 }
 
+/** Whether the student gave the marked answer. For a mark on a missing task, whether she lacks that task too. */
 function hasAnswer({ files }: Student, mark: OwnMark): boolean {
   const forTask = files.filter(({ exercise }) => exercise === mark.task);
   if (mark.kind === 'missing') return forTask.length === 0;
@@ -91,6 +97,7 @@ interface Owners {
   isSure: boolean;
 }
 
+/** Returns a function that finds a mark's owners. `byKey` lists the students by the keys of their uploads. */
 function ownerFinder(
   marks: readonly OwnMark[],
   { students, personOf, hasListedNamesake }: Class<Placed>,
@@ -103,18 +110,17 @@ function ownerFinder(
   );
   const marksByName = indexBy(marks, ({ assignment, name }) => [keyOfAuthor(assignment, name)]);
 
-  /** Whether these are one student, or the members of one team. */
-  function areOne(some: readonly Student[]): boolean {
+  function areOneStudentOrTeam(some: readonly Student[]): boolean {
     return some[0]?.files.some((file) => some.every(({ files }) => files.includes(file))) ?? false;
   }
 
-  /** Canvas gives each member of a team the same attachment. Its text is marked once, but points can differ. */
+  /** Adds the owner's teammates. Copies of one Canvas attachment share a written answer's mark, but no override. */
   function withTeam(owners: readonly Student[], key: string, mark: OwnMark): Student[] {
     const files = uploadsOf(owners[0]!).flatMap((upload) => (upload.keys.includes(key) ? upload.files : []));
     return lookUp(byWork, mark.kind === 'written' ? sharedWorkOf(files) : files);
   }
 
-  /** A ready homework has the same identity every year, and a student who repeats the course keeps her account. */
+  /** A ready homework is the same every year. Points for a missing task must not reach a student who repeats it. */
   function isFromAnotherYear(mark: OwnMark, student: Student): boolean {
     const isConfirmed = uploadKeysOf(student).some((key) => key === mark.givenTo);
     if (mark.kind !== 'missing' || isConfirmed) return false;
@@ -124,7 +130,7 @@ function ownerFinder(
     return dates.length > 0 && dates.every((date) => date - mark.at > MAX_AGE_MS);
   }
 
-  /** Takes the only student who has the mark's name. */
+  /** Whether the name alone shows that the mark is for this student, who is the only one left with that name. */
   function isNameEnough(mark: OwnMark, student: Student): boolean {
     // Up to version 4, a mark named no upload. Other marks may still show that two accounts have this name.
     const { upload } = mark;
@@ -133,18 +139,20 @@ function ownerFinder(
       return !mark.uploader || sameName.every(({ uploader }) => !uploader || uploader === mark.uploader);
     }
 
+    // The mark's account or profile would have identified this student, so she may only share the name.
     if (mark.uploader || (mark.profile && student.files.some(({ profile }) => profile))) return false;
     if (student.entry) return !hasListedNamesake(mark.name);
     return uploadKeysOf(student).some((key) => withoutPath(key) === withoutPath(upload));
   }
 
   function byEvidence(mark: OwnMark): Owners {
+    // The strongest evidence is an upload that the teacher chose for the mark, the marked upload, or its account.
     for (const key of [mark.givenTo, mark.upload, mark.uploader].filter((one) => one !== undefined)) {
       const owners = byKey.get(key) ?? [];
-      if (areOne(owners)) return { students: withTeam(owners, key, mark), isSure: true };
+      if (areOneStudentOrTeam(owners)) return { students: withTeam(owners, key, mark), isSure: true };
     }
 
-    // The marked upload is not here, so other evidence has to do. The teacher's own word comes first.
+    // None of those is here. Take the students with the mark's name, except those whom other evidence rules out.
     const person = personOf(mark.upload);
     const peopleIn = (student: Student) => uploadKeysOf(student).flatMap((key) => personOf(key) ?? []);
     const isRuledOut = (student: Student): boolean =>
@@ -153,16 +161,19 @@ function ownerFinder(
       (person !== undefined && peopleIn(student).length > 0 && !peopleIn(student).includes(person));
     const named = lookUp(byName, [keyOfAuthor(mark.assignment, mark.name)]).filter((one) => !isRuledOut(one));
 
+    // Among them, the teacher's match or the same profile is proof.
     const proven = named.filter(
       (student) =>
         (person !== undefined && peopleIn(student).includes(person)) ||
         (mark.profile !== undefined && student.files.some((file) => profileOf(file) === mark.profile)),
     );
-    if (areOne(proven)) return { students: proven, isSure: true };
+    if (areOneStudentOrTeam(proven)) return { students: proven, isSure: true };
 
+    // Only the name is left. If that is not enough, ask the teacher about the students who gave this answer.
     const withAnswer = named.filter((student) => hasAnswer(student, mark));
     const fitting = mark.upload === undefined && withAnswer.length > 0 ? withAnswer : named;
-    if (areOne(fitting) && isNameEnough(mark, fitting[0]!)) return { students: fitting, isSure: true };
+    if (areOneStudentOrTeam(fitting) && isNameEnough(mark, fitting[0]!))
+      return { students: fitting, isSure: true };
     return { students: withAnswer, isSure: false };
   }
 
@@ -180,6 +191,6 @@ export function withOwner({ mark, students }: UnclearMark, owner: Student | null
   const others = students.filter((student) => student !== owner);
   const notFor = [...(mark.notFor ?? []), ...others.flatMap(uploadKeysOf)];
 
-  // The marks file may still have the mark without this answer, and the later one counts.
+  // Adding 1 to `at` makes this mark win over its older copy, which a marks file may still have.
   return { ...mark, givenTo: owner ? uploadKeysOf(owner)[0] : undefined, notFor, at: mark.at + 1 };
 }

@@ -1,4 +1,8 @@
-/** What one submitter's names and IDs prove about the class list's rows, before the other submitters are considered. */
+/**
+ * Finds the row of the class list that one submitter's names and IDs point to. A submitter is a group of uploads that
+ * seem to be from one person. The result is only a "claim", because another submitter may point to the same row.
+ * `matching.ts` compares the claims.
+ */
 import {
   areOfOneKind,
   isSameName,
@@ -18,10 +22,11 @@ import { areTeammates, teamFinder, type Recipient } from './teams';
 import type { Uploader } from '../submissions/uploaders';
 
 export interface Claim {
-  /** Undefined unless a proof fits exactly one student or team, and nothing points elsewhere. */
+  /** The one student or team that an ID or a whole name fits. Undefined if other evidence contradicts that. */
   proven?: Recipient | undefined;
+  /** The kind of evidence that was used. */
   by: 'platform ID' | 'ID' | 'name';
-  /** Everybody to whom an ID, a whole name or a folder points. */
+  /** Everybody to whom an ID, a whole name or a folder points. Without a proof, these become suggestions. */
   leads: Recipient[];
   /** Set if the work may be from a student on another sheet of the workbook. */
   caution?: string;
@@ -30,14 +35,14 @@ export interface Claim {
 /** A shorter text is more likely a student's initials, unless it is spelled exactly as a team's name. */
 const MIN_TYPED_TEAM_LENGTH = 3;
 
-/** Unlike a grade or a date. */
+/** Matches "s2026100" or an email address. Other cells with digits, such as "95" or "2026-03-01", do not match. */
 const LONG_ID = /^[a-z]*\d{4,}[a-z]*$|@/;
 
-const alone = (entry: ListEntry): Recipient => ({ entries: [entry] });
+const asRecipient = (entry: ListEntry): Recipient => ({ entries: [entry] });
 
 const onlyOne = <One>(all: readonly One[]): One | undefined => (all.length === 1 ? all[0] : undefined);
 
-/** Canvas joins a name's words, so a word may be within another. */
+/** Canvas writes Ann Lee as "leeann". So a name of one word only has to start or end with a word from the row. */
 function sharesAWord(name: string, { names }: ListEntry): boolean {
   const words = plainWordsOf(name);
   const isShared = (own: string): boolean =>
@@ -47,8 +52,8 @@ function sharesAWord(name: string, { names }: ListEntry): boolean {
 
 const isLatin = (name: string): boolean => /\p{Script=Latin}/u.test(name);
 
-/** A name in another script cannot be compared. */
-function isStranger(name: string, entry: ListEntry): boolean {
+/** False if only one name is in Latin letters, because "张伟" and "Wei Zhang" may be the same person. */
+function isUnrelatedName(name: string, entry: ListEntry): boolean {
   const canCompare = name !== '' && entry.names.some((own) => isLatin(own) === isLatin(name));
   return canCompare && !fitsEntry(name, entry) && !sharesAWord(name, entry);
 }
@@ -66,17 +71,18 @@ export class Claims {
     this.#otherSheets = new OtherSheets(classList, this.index);
   }
 
+  /** A team's name decides first, then the platform's ID, and then the other names and IDs. */
   of(submitter: Submitter): Claim {
     const { uploader } = submitter;
-    const personal = this.#withOtherSheets(this.#byWhatWasTyped(submitter), submitter);
+    const byNameOrId = this.#withOtherSheets(this.#byNameOrId(submitter), submitter);
     const onPlatform = uploader && this.#byPlatformId(uploader);
     const team = this.#byTeamName(submitter, onPlatform);
 
-    const claim = team ?? onPlatform ?? personal;
-    return { ...claim, leads: [...claim.leads, ...personal.leads] };
+    const claim = team ?? onPlatform ?? byNameOrId;
+    return { ...claim, leads: [...claim.leads, ...byNameOrId.leads] };
   }
 
-  /** An ID is still proof, unless the name beside it is clearly that of a student on another sheet. */
+  /** Removes the proof if a student on another sheet may fit too. After a proof by ID, she has to fit better. */
   #withOtherSheets(claim: Claim, { uploader, typed }: Submitter): Claim {
     const entry = claim.proven?.entries[0];
     const texts = [...(uploader ? [uploader.name, ...uploader.ids] : []), ...typed];
@@ -87,7 +93,7 @@ export class Claims {
     return rival ? { ...claim, proven: undefined, caution: `It may also be ${rival}.` } : claim;
   }
 
-  /** Undefined unless the class list is this platform's own list. An uploader whom it lacks is somebody else. */
+  /** Looks up the uploader's platform ID. Undefined unless the class list comes from the same platform. */
   #byPlatformId(uploader: Uploader): Claim | undefined {
     const { platform, platformId, ids, name } = uploader;
     const { matchBy } = PLATFORMS[platform];
@@ -97,12 +103,13 @@ export class Claims {
     const rows = this.index.withPlatformId(matchBy === 'username' ? ids : [platformId]);
     const own = rows.filter((entry) => matchBy !== 'number and name' || this.#hasName(entry, name));
     const plausible = rows.filter((entry) => own.includes(entry) || sharesAWord(name, entry));
-    return { proven: onlyOne(own.map(alone)), by: 'platform ID', leads: plausible.map(alone) };
+    return { proven: onlyOne(own.map(asRecipient)), by: 'platform ID', leads: plausible.map(asRecipient) };
   }
 
   /**
-   * Moodle numbers teams and participants alike. It writes a student's name into both the download and the worksheet,
-   * under a heading in any language. With anonymous marking, both have its word for "Participant" instead.
+   * Whether the row has the uploader's name. In Moodle, a team and a student can have the same number, so the name must
+   * fit too. The name's heading may be in any language, so this tries every cell except the team's. With anonymous
+   * marking, the name is Moodle's word for "Participant", and the cell has that word and the number.
    */
   #hasName({ row, platformId, team }: ListEntry, name: string): boolean {
     const isSpelling = (cell: string): boolean =>
@@ -124,15 +131,18 @@ export class Claims {
     const typedName = typed.find(
       (one) => /\p{L}/u.test(one) && (lettersOf(one).length >= MIN_TYPED_TEAM_LENGTH || isExact(one)),
     );
-    const name = (uploader ? hasTeamUploads && uploader.name : typedName) || '';
+    const accountName = hasTeamUploads ? uploader.name : '';
+    const name = uploader ? accountName : (typedName ?? '');
 
     const teams = this.#teamsNamed(name);
     if (teams.length === 0) return undefined;
 
-    // Canvas adds the number of one member, while Moodle adds the team's own.
+    // Beside a team's name, Canvas writes one member's number, which must be in that team. Moodle writes the team's own
+    // number, which identifies no row.
     const member = onPlatform?.proven?.entries[0];
     const hasMemberNumber = onPlatform !== undefined && uploader?.platform === 'Canvas';
     let fitting = hasMemberNumber ? teams.filter(({ entries }) => member && entries.includes(member)) : teams;
+    // "Team 1.1" and "Team 11" have the same letters and digits, so the exact spelling decides between them.
     if (fitting.length > 1 && uploader?.platform !== 'Canvas')
       fitting = fitting.filter(({ team = '' }) => keyOfName(team) === keyOfName(name));
 
@@ -143,11 +153,12 @@ export class Claims {
     return {
       proven: isClear ? team : undefined,
       by: onPlatform ? 'platform ID' : 'name',
-      leads: [...teams, ...students.map(alone), ...(team ? [] : (onPlatform?.leads ?? []))],
+      leads: [...teams, ...students.map(asRecipient), ...(team ? [] : (onPlatform?.leads ?? []))],
     };
   }
 
-  #byWhatWasTyped({ uploader, typed, folder }: Submitter): Claim {
+  /** Reads the names and IDs of the account, the folder and the files. They prove a row if they all agree on it. */
+  #byNameOrId({ uploader, typed, folder }: Submitter): Claim {
     const ofAccount = uploader ? [this.index.readIds(uploader.ids), this.index.read(uploader.name)] : [];
     const ofFolder = folder === undefined ? undefined : this.index.readFolder(folder);
     const ofFiles = typed.map((text) => this.index.read(text));
@@ -158,9 +169,9 @@ export class Claims {
       byId.flatMap((one) => this.index.betterFits(name, one)),
     );
     const named = all.flatMap(({ byId, byName }) => [...byId, ...byName]);
-    const leads = [...named, ...betterFits, ...inFolder].map(alone);
+    const leads = [...named, ...betterFits, ...inFolder].map(asRecipient);
 
-    // The members of a team may each upload the file that one of them made.
+    // Ann may upload the file that her teammate Bo made. His name in that file is no evidence against her row.
     const accountRows = ofAccount.flatMap(({ byId, byName }) => [...byId, ...byName]);
     const isOfTeammate = (reading: Reading): boolean =>
       ofFiles.includes(reading) &&
@@ -169,29 +180,31 @@ export class Claims {
       );
     const readings = all.filter((reading) => !isOfTeammate(reading));
 
+    // IDs count before names. Of the rows that they fit, keep those that no other reading contradicts.
     const byId = readings.flatMap((reading) => reading.byId);
     const by = byId.length > 0 ? 'ID' : 'name';
     const fitting = new Set(by === 'ID' ? byId : readings.flatMap(({ byName }) => byName));
     const allowed = [...fitting].filter((one) => readings.every((reading) => this.#allows(reading, one)));
 
-    // A platform may leave out the middle name that the student has typed.
+    // If the account says "Wei Zhang" and the file says "Wei Lin Zhang", and the list has both, the longer name wins.
     const isShortened = (one: ListEntry): boolean =>
       by === 'name' && this.index.withLongerName(one).some((longer) => allowed.includes(longer));
     const entry = onlyOne(allowed.filter((one) => !isShortened(one)));
     if (!entry) return { by, leads };
 
-    // An ID that fits outweighs a mistyped one, but not the one that the school gave the uploader.
-    const withIds = by === 'ID' ? ofAccount : readings;
+    // If one ID fits the row, another typed ID is probably a typo. The account's IDs are always checked, because they
+    // come from the school.
+    const readingsToCheck = by === 'ID' ? ofAccount : readings;
 
-    // An account's email address comes from the school, so its name may be any nickname.
+    // If the account's email address fits the row, the account's name need not fit. It may be any nickname.
     const logins = uploader?.ids.filter((id) => id.includes('@')) ?? [];
     const hasLogin = this.index.withId(logins).includes(entry);
 
     const pointsElsewhere =
-      withIds.some((reading) => this.#hasOtherId(entry, reading)) ||
-      (!hasLogin && isStranger(uploader?.name ?? '', entry)) ||
+      readingsToCheck.some((reading) => this.#hasOtherId(entry, reading)) ||
+      (!hasLogin && isUnrelatedName(uploader?.name ?? '', entry)) ||
       (inFolder.length > 0 && !inFolder.includes(entry));
-    return { proven: pointsElsewhere ? undefined : alone(entry), by, leads };
+    return { proven: pointsElsewhere ? undefined : asRecipient(entry), by, leads };
   }
 
   /** False if the reading names other rows instead. A nickname that fits nobody allows every row. */
@@ -204,7 +217,7 @@ export class Claims {
     return byName.length === 0 && (sharesAWord(name, entry) || this.index.similarTo(name).length === 0);
   }
 
-  /** Also looks in the columns that were not chosen, because an ID column that fits nobody is not proposed. */
+  /** Whether the reading's ID fits nobody, although this row has a similar ID in any column, even an unchosen one. */
   #hasOtherId(entry: ListEntry, { ids, byId }: Reading): boolean {
     if (ids.length === 0 || byId.length > 0) return false;
 

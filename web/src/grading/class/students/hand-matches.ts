@@ -1,4 +1,8 @@
-/** The matches that the teacher makes by hand. They are marks, which find their row again in a reordered class list. */
+/**
+ * Writes and reads the matches that the teacher makes by hand. A match says which row of the class list gets an upload,
+ * or which uploads are from one student. It is stored among her marks (her manual grading decisions), and so has a
+ * mark's fields. It records the row's name and IDs, so it still works after the list is reordered.
+ */
 import { digest } from '../../../share/digest';
 import type { Result } from '../../results';
 import { segmentsOf } from '../submissions/gradescope-metadata';
@@ -23,7 +27,7 @@ export interface MatchedRow {
   student?: string | undefined;
 }
 
-/** Whose one upload is. Its task is empty. */
+/** The teacher's decision about one upload. `task` is empty, because a match applies to all tasks. */
 export interface MatchDecision {
   kind: 'match';
   assignment: string;
@@ -31,7 +35,7 @@ export interface MatchDecision {
   /** One of the upload's keys. */
   submitter: string;
   to: MatchedRow;
-  /** 0 if no row gets the upload. Null if the teacher took the match back. */
+  /** 0 if the teacher gave the upload to nobody, null if she took the match back, and otherwise 1. */
   share: number | null;
   comment: string;
 }
@@ -71,8 +75,12 @@ function idsByEntry({ rows, entries }: ClassList): Map<ListEntry, string[]> {
 const digestOf = ({ rows }: ClassList): string => digest(JSON.stringify(rows));
 
 /**
- * "uploader" confirms work that has a classmate's name where there is no class list. `student` is as in `MatchedRow`. Null
- * takes a match back.
+ * Who gets an upload:
+ * - A `Recipient`: this row or team of the class list.
+ * - `{ student }`: the same student as all other uploads with this text.
+ * - "nobody": no row.
+ * - "uploader": the account that uploaded it, although it has a classmate's name. For use without a class list.
+ * - Null: takes an earlier match back.
  */
 export type Choice = Recipient | { student: string } | 'nobody' | 'uploader' | null;
 
@@ -81,6 +89,7 @@ export type Chosen = [{ uploads: readonly Upload[] }, Choice];
 
 const NO_ROW: MatchedRow = { name: '', ids: [], place: '' };
 
+/** Turns the teacher's choices into decisions to store: one for each upload and assignment. */
 export function handMatches(choices: readonly Chosen[], classList: ClassList | null): MatchDecision[] {
   const matchedRowOf = classList && rowWriter(classList);
   function targetOf(choice: Choice): MatchedRow {
@@ -114,6 +123,7 @@ export function asOneStudent(all: readonly Chosen[0][]): Chosen[] {
 export const asDifferentStudents = (all: readonly Chosen[0][]): Chosen[] =>
   all.flatMap((one) => asOneStudent([one]));
 
+/** Returns a function that describes a row so that `chosenRows` can find it again. */
 function rowWriter(classList: ClassList): (recipient: Recipient) => MatchedRow {
   const idsOf = idsByEntry(classList);
   const list = digestOf(classList);
@@ -123,6 +133,7 @@ function rowWriter(classList: ClassList): (recipient: Recipient) => MatchedRow {
 
     const entry = entries[0]!;
     const ids = idsOf.get(entry)!;
+    // Without an ID, a name that two rows share could find the wrong one. Only `place` identifies the row then.
     const isAmbiguous =
       ids.length === 0 && classList.entries.filter(({ name }) => isSameName(name, entry.name)).length > 1;
     return {

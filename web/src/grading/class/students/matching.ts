@@ -1,6 +1,9 @@
 /**
- * The one rule for matches. Work enters a row by itself only if the platform's ID, a typed ID or the whole name fits
- * exactly that row, and nothing else points elsewhere. Any other match is a suggestion, which the teacher confirms.
+ * Matches submitters to rows of the class list. A submitter is a group of uploads that seem to be from one person, and
+ * its claim is the row that its names and IDs point to.
+ *
+ * A match is automatic only if the platform's ID, a typed ID or the whole name fits exactly one row, and no other
+ * evidence contradicts it. Any other match is a suggestion, which the teacher confirms.
  */
 import type { Claim, Claims } from './claims';
 import { indexBy } from '../names/index-by';
@@ -33,6 +36,7 @@ export function textsOf({ uploader, typed }: Pick<Submitter, 'uploader' | 'typed
   );
 }
 
+/** A submitter together with its claim. */
 interface Claimant extends Claim {
   submitter: Submitter;
 }
@@ -43,26 +47,27 @@ function weightOf({ submitter: { uploader }, by }: Claimant): number {
   return uploader ? 3 + proof : proof;
 }
 
-/** Set if the teacher has said which uploads are this student's. */
-const wordOn = ({ match }: Submitter): string | undefined => match?.to.student;
+/** Equal for submitters that the teacher declared one student. Undefined if she has not decided that. */
+const studentChosenFor = ({ match }: Submitter): string | undefined => match?.to.student;
 
 function areTwoPeople(one: Claimant, other: Claimant): boolean {
   const [own, others] = [one.submitter, other.submitter];
   if (own.uploader || others.uploader) return own.uploader?.id !== others.uploader?.id;
-  if (wordOn(own) !== undefined && wordOn(others) !== undefined) return wordOn(own) !== wordOn(others);
+  if (studentChosenFor(own) !== undefined && studentChosenFor(others) !== undefined)
+    return studentChosenFor(own) !== studentChosenFor(others);
 
   const haveOneId = one.by === 'ID' && other.by === 'ID';
   const haveOwnFolders = own.ownFolder !== undefined && others.ownFolder !== undefined;
   return haveOwnFolders && own.ownFolder !== others.ownFolder && !haveOneId;
 }
 
-/** Leaves out each claim to a row for which another person has as good a proof. */
+/** Keeps the proven claims, except where another person has an equal or stronger proof for the same row. */
 function uncontested(claimants: readonly Claimant[]): Claimant[] {
   const contested = new Set<Claimant>();
   for (const all of indexBy(claimants, ({ proven }) => proven?.entries ?? []).values()) {
     // One student may have very many files, so each kind of claim is compared once.
     const kinds = indexBy(all, ({ by, submitter }) => [
-      `${by} ${submitter.uploader?.id} ${submitter.ownFolder} ${wordOn(submitter)}`,
+      `${by} ${submitter.uploader?.id} ${submitter.ownFolder} ${studentChosenFor(submitter)}`,
     ]);
     const rivals = Array.from(kinds.values(), ([first]) => first!);
 
@@ -82,11 +87,12 @@ function repeating(claimants: readonly Claimant[]): Set<Claimant> {
   return new Set([...byAnswer.values()].filter(({ length }) => length > 1).flat());
 }
 
-/** Returns a function that lists the other rows whose students may have made a claimant's work. */
+/** Returns a function that lists a claimant's "rivals": the other rows whose students may have made its work. */
 function rivalFinder(open: readonly Claimant[], unproven: readonly Claimant[], { index }: Claims) {
   const repeated = repeating(open);
   const byRow = indexBy(open, ({ proven }) => proven!.entries);
 
+  // The rows that some work without a proof may belong to.
   const wanted = new Set(
     unproven.flatMap(({ submitter: { typed } }) =>
       typed.map(withoutIds).flatMap((name) => index.resembling(name).filter((one) => fitsEntry(name, one))),
@@ -98,7 +104,7 @@ function rivalFinder(open: readonly Claimant[], unproven: readonly Claimant[], {
     if (by === 'platform ID' || !proven || proven.team !== undefined) return [];
     const entry = proven.entries[0]!;
 
-    // Two browsers have typed one ID, and the name beside it is another student's too.
+    // If the row has files from several profiles, another student with this name may have typed the wrong ID.
     if (by === 'ID') {
       const profiles = new Set(byRow.get(entry)!.flatMap((one) => one.submitter.files[0]!.profile ?? []));
       const named = submitter.typed.flatMap((typed) => index.read(typed).byName);
@@ -111,7 +117,7 @@ function rivalFinder(open: readonly Claimant[], unproven: readonly Claimant[], {
   };
 }
 
-/** Of two accounts in one row, it keeps the one that the teacher put there last. Members may share a team's row. */
+/** The accounts that lose their row, because two accounts never share one. The one that was matched last stays. */
 function displacedAccounts(
   submitters: readonly Submitter[],
   matched: ReadonlyMap<string, ListEntry[]>,
@@ -143,10 +149,11 @@ export function matchesOf(
   const unproven = claimants.filter(({ proven, submitter }) => !proven && !chosen.has(submitter.key));
   const rivalsOf = rivalFinder(open, unproven, claims);
 
-  // A rival is no longer one when she has work of her own.
+  // A student whose row already has work is no longer a rival.
   const freeRivalsOf = (claimant: Claimant): ListEntry[] =>
     [...new Set(rivalsOf(claimant))].filter((one) => !taken.has(one));
 
+  // Each match takes a row, and so may remove another claimant's last rival. Repeat until a round matches nobody.
   for (let before = -1; open.length !== before;) {
     before = open.length;
     const clear = open.filter((one) => freeRivalsOf(one).length === 0);
@@ -180,7 +187,7 @@ export function matchesOf(
   );
 }
 
-/** Rows that have other work are left out, unless no other row fits. */
+/** The rows to suggest to the teacher. Rows that have other work are left out, unless no other row fits. */
 function candidatesFor(
   { submitter: { uploader, typed }, leads }: Claimant,
   { index }: Claims,

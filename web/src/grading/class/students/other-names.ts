@@ -1,4 +1,8 @@
-/** Notes the uploads whose files have another name than their uploader's. With a classmate's name, the total waits. */
+/**
+ * Adds a remark where the name typed in a file is not the name of the account that uploaded it. If Bo uploads a file
+ * with his classmate Ann's name, his total stays blank until the teacher confirms it. A name that is no classmate's
+ * only gets the remark, and a teammate's name is fine.
+ */
 import type { Placed } from '../../results';
 import { indexBy, lookUp } from '../names/index-by';
 import {
@@ -23,7 +27,7 @@ import { areTeammates, standsForTeam } from './teams';
 
 type Student = Identified<Placed>;
 
-/** Canvas gives each member of a team the same attachment, if they are graded individually. */
+/** Keys that teammates share: their files, and the attachment that Canvas copies to each member of a team. */
 export function sharedWorkOf(files: readonly Placed[]): (Placed | string)[] {
   const onCanvas = files
     .flatMap(({ uploaders }) => uploaders)
@@ -69,6 +73,7 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
     return lookUp(byName, keysOf(name)).filter(hasName);
   }
 
+  /** Checks one name that was typed in the submitter's files. */
   function note(student: Student, submitter: Submitter, typed: string): void {
     const { entry, candidates } = student;
     const team = [...new Set([student, ...lookUp(byWork, sharedWorkOf(student.files))])];
@@ -90,7 +95,7 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
     const people = team
       .flatMap(peopleOf)
       .map((person) => (isTeamName(person) ? { ...person, name: '' } : person));
-    const typist = byTyped.get(keyOfName(typed))!.find((other) => !team.includes(other));
+    const otherWithSameText = byTyped.get(keyOfName(typed))!.find((other) => !team.includes(other));
     const remark = (text: string) =>
       student.remarks.push({ kind: 'other name', text: `Uploaded work made under ${text}` });
 
@@ -98,10 +103,13 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
       const text = `Uploaded work made under another student’s name, “${typed}”. The total stays blank until you confirm it.`;
       student.remarks.push({ kind: 'classmate’s name', text });
       student.withClassmateName.push(submitter.key);
-    } else if (named.length > 0) remark(`another student’s name, “${typed}”.`);
-    else if (isOtherName(typed, people)) remark(`a different name, “${typed}”.`);
-    else if (typist && !people.some((person) => fitsPerson(typed, person)))
-      remark(`the name “${typed}”, as did ${typist.name}.`);
+    } else if (named.length > 0) {
+      remark(`another student’s name, “${typed}”.`);
+    } else if (isOtherName(typed, people)) {
+      remark(`a different name, “${typed}”.`);
+    } else if (otherWithSameText && !people.some((person) => fitsPerson(typed, person))) {
+      remark(`the name “${typed}”, as did ${otherWithSameText.name}.`);
+    }
   }
 
   for (const student of students) {

@@ -1,4 +1,4 @@
-/** The students on a workbook's other sheets. They get no total here, but an upload with their name may be theirs. */
+/** The students on a workbook's other sheets. Their uploads must not go to a listed student with a similar name. */
 import { areOfOneKind } from '../names/names';
 import { idOfEntry, type ClassList, type ListEntry } from '../class-list/class-list';
 import { fitsEntry, ListIndex } from '../class-list/list-index';
@@ -24,7 +24,7 @@ export class OtherSheets {
     this.#index = new ListIndex({ entries: [...this.#sheetNames.keys()], platform: null });
   }
 
-  /** Names a student who might type one of these texts. Against a row with the whole name, a part of hers is too little. */
+  /** Describes a student who might type one of these texts. With `needsWholeName`, a first name is not enough. */
   whoMightType(texts: readonly string[], needsWholeName: boolean): string | undefined {
     if (this.#sheetNames.size === 0) return undefined;
 
@@ -49,7 +49,7 @@ export class OtherSheets {
   }
 }
 
-/** Each sheet may count its own rows. */
+/** A small number may only count a sheet's rows, so two different students can have the same one. */
 const isRowNumber = (id: string): boolean => /^\d{1,3}$/.test(id);
 
 /** Undefined if the two rows have no IDs that can be compared. */

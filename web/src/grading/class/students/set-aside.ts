@@ -1,4 +1,8 @@
-/** One table may hold the files of several weeks. A student's work for another week says nothing about this one. */
+/**
+ * Handles files for assignments other than the `graded` ones, as when a teacher drops the exports of weeks 4 and 5
+ * together. An export is a platform's download of all uploads for one assignment. Each student should get one row, and
+ * her files for the other week are "set aside": they do not count, and a remark says so.
+ */
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
 import { parentOf } from '../../../share/submission-files';
 import type { Placed, Result } from '../../results';
@@ -6,7 +10,10 @@ import { indexBy } from '../names/index-by';
 import { PLATFORMS } from '../submissions/platforms';
 import type { Identified, Remark } from './students';
 
-/** Gives a student's files in another week's export the uploader that she is in this week's, so that she has one row. */
+/**
+ * Moodle and Blackboard give a student a new uploader key in each export, so she would get two rows. This gives her
+ * files from the other export the uploader that she has in the graded one.
+ */
 export function withExportsJoined<File extends Placed>(
   all: readonly File[],
   graded: readonly AssignmentName[] = [],
@@ -14,10 +21,10 @@ export function withExportsJoined<File extends Placed>(
   if (graded.length === 0) return all;
 
   const isOther = (file: File): boolean => isForOtherAssignment(file, graded);
-  const isOwn = (file: File): boolean => file.exercise !== '' && !isOther(file);
+  const isGraded = (file: File): boolean => file.exercise !== '' && !isOther(file);
   const uploads = [...indexBy(all, ({ uploaders }) => [uploaders[0]?.key]).values()];
-  const ownByPerson = indexBy(
-    uploads.flatMap((files) => files.find(isOwn) ?? []),
+  const gradedByPerson = indexBy(
+    uploads.flatMap((files) => files.find(isGraded) ?? []),
     (file) => [personOf(file)],
   );
 
@@ -25,27 +32,30 @@ export function withExportsJoined<File extends Placed>(
   for (const files of uploads) {
     const other = files.find(isOther);
     const person = other && personOf(other);
-    if (!person || files.some(isOwn)) continue;
+    if (!person || files.some(isGraded)) continue;
 
-    const [own, ...namesakes] = ownByPerson.get(person) ?? [];
+    // Join only if exactly one upload for the graded assignment is from this person.
+    const [own, ...namesakes] = gradedByPerson.get(person) ?? [];
     if (!own || namesakes.length > 0 || areNamesakes(own, other)) continue;
     for (const file of files) joined.set(file, { ...file, uploaders: own.uploaders });
   }
   return all.map((file) => joined.get(file) ?? file);
 }
 
+/** The name or ID that stays the same in all of a platform's exports. Undefined if the platform needs none. */
 function personOf({ uploaders: [uploader] }: Placed): string | undefined {
   const field = uploader && PLATFORMS[uploader.platform].acrossExports;
   return field && uploader[field] ? `${uploader.platform} ${uploader[field]}` : undefined;
 }
 
-/** Two IDs in one export are two students, and one of them has uploaded the wrong file. */
+/** Whether two uploads with one name have different IDs in the same export, and so are from two students. */
 function areNamesakes(one: Placed, other: Placed): boolean {
   const idOf = ({ uploaders }: Placed): string => uploaders[0]!.id;
   const exportOf = (upload: Placed): string => parentOf(upload.file.split(`_${idOf(upload)}_`)[0]!);
   return idOf(one) !== idOf(other) && exportOf(one) === exportOf(other);
 }
 
+/** Removes the student's files for other assignments, and adds a remark for each of those assignments. */
 export function withOthersSetAside<File extends Result>(
   student: Identified<File>,
   graded: readonly AssignmentName[] = [],
@@ -56,15 +66,18 @@ export function withOthersSetAside<File extends Result>(
   // A student with nothing for this assignment may have uploaded the wrong file, so the teacher decides.
   if (graded.length === 0 || others.length === 0 || own.length === 0) return student;
 
-  const isBeside = (files: readonly File[], { file }: File): boolean =>
+  const isInFolderOf = (files: readonly File[], { file }: File): boolean =>
     files.some((one) => parentOf(one.file) === parentOf(file));
-  const fillsGap = ({ exercise }: File): boolean =>
+  const answersMissingTask = ({ exercise }: File): boolean =>
     graded.some(({ tasks }) => tasks.includes(exercise)) && !own.some((one) => one.exercise === exercise);
 
-  // Inside this assignment's submission, the only answer to one of its tasks is probably meant to count.
-  const aside = others.filter((file) => !(isBeside(own, file) && fillsGap(file)));
+  // A file from week 4 stays if it is in the same zip or folder as week 5's files, and answers a task of week 5 that
+  // has no other answer. The student probably meant it to count.
+  const aside = others.filter((file) => !(isInFolderOf(own, file) && answersMissingTask(file)));
+
+  // A damaged file names no task and no assignment, so it goes with the other files in its folder.
   const damaged = student.files.filter(
-    (file) => file.exercise === '' && isBeside(aside, file) && !isBeside(own, file),
+    (file) => file.exercise === '' && isInFolderOf(aside, file) && !isInFolderOf(own, file),
   );
 
   const titles = [...new Set(aside.map(({ made_for }) => made_for!.title))].sort();

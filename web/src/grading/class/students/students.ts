@@ -1,4 +1,9 @@
-/** The one place that says whose work is whose. It forms the students, and notes every doubt about who is who. */
+/**
+ * Decides whose work is whose, and adds a remark for every doubt about that. No other file forms students.
+ *
+ * An upload is all that one account sent, or one zip, folder or file. A submitter is a group of uploads that seem to be
+ * from one person. A student is a row of the class list with its submitters, or a submitter who has no row.
+ */
 import type { AssignmentName } from '../../../share/assignment-id';
 import type { Placed } from '../../results';
 import { Claims } from './claims';
@@ -10,7 +15,7 @@ import { idsIn, keyOfName, wordsOf } from '../names/names';
 import { noteOtherNames } from './other-names';
 import { idOfEntry, nameOfEntry, type ClassList, type ListEntry } from '../class-list/class-list';
 import type { Clues } from '../class-list/layout';
-import { areAtOdds, nameOfSubmitter, submittersOf, type Submitter } from './submitters';
+import { mayBeFromTwoStudents, nameOfSubmitter, submittersOf, type Submitter } from './submitters';
 import { labelOfRecipient, standsForTeam, type Recipient } from './teams';
 import { currentAnswersIn, typedIn, type Upload } from '../submissions/uploads';
 
@@ -45,6 +50,7 @@ export interface Remark {
 export const needsAcceptance = (kind: Remark['kind']): boolean =>
   kind === 'other assignment' || kind === 'other version' || kind === 'unknown version';
 
+/** A student and her files, before they are graded. */
 export interface Identified<File> {
   key: string;
   name: string;
@@ -52,6 +58,7 @@ export interface Identified<File> {
   label: string;
   /** The platform's or the class list's ID, if there is one. */
   id: string;
+  /** The student's row in the class list. */
   entry: ListEntry | null;
   /** Empty for a student on the class list who submitted nothing. */
   submitters: Submitter[];
@@ -69,6 +76,7 @@ export interface Identified<File> {
   remarks: Remark[];
 }
 
+/** Collects the submissions' names, IDs and platforms, which help to find the class list's student columns. */
 export function cluesOf(files: readonly Placed[], title: string): Clues {
   const byAccount = indexBy(files, ({ uploaders }) => uploaders.map(({ key }) => key));
   const accounts = Array.from(byAccount, ([key, own]) => ({
@@ -88,7 +96,7 @@ const CANVAS_TEAMS =
 
 export interface Class<File> {
   students: Identified<File>[];
-  /** Whom the teacher gave the upload with this key, as in `personIn`. The upload need not be among the students'. */
+  /** The person to whom the teacher matched the upload with this key, as in `personIn`. The upload may be absent. */
   personOf(key: string | undefined): string | undefined;
   /** Whether two students on the class list might type this. */
   hasListedNamesake(typed: string): boolean;
@@ -101,7 +109,7 @@ export interface Class<File> {
  * 2. The account. Two accounts of one download never join.
  * 3. The same typed ID, or the same proven row of the class list.
  * 4. The same name and profile.
- * 5. For files without a profile: the same name, unless their answers are at odds.
+ * 5. For files without a profile: the same name, unless their answers differ.
  *
  * Otherwise, uploads with one name wait for the teacher. A team's upload belongs to every member.
  */
@@ -128,7 +136,7 @@ export function studentsOf<File extends Placed>(
     student.matchedByHand = student.submitters.filter(isByHand).map(({ key }) => key);
 
   addLabels(students);
-  if (classList) noteParts(students);
+  if (classList) notePartialWork(students);
   else noteSimilarNames(students);
   noteOtherNames(students, classList?.platform ?? null);
 
@@ -141,8 +149,8 @@ export function studentsOf<File extends Placed>(
   };
 }
 
-/** Work that waits for a row may belong with other work under the same name. */
-function noteParts(students: readonly Identified<Placed>[]): void {
+/** Sets `mayBePart` for work without a row, if other work has the same typed name. Both may be one student's. */
+function notePartialWork(students: readonly Identified<Placed>[]): void {
   const byTyped = indexBy(students, (student) => typedBy(student).map(keyOfName));
 
   for (const student of students.filter(({ entry, matchedByHand }) => !entry && matchedByHand.length === 0)) {
@@ -151,7 +159,7 @@ function noteParts(students: readonly Identified<Placed>[]): void {
   }
 }
 
-/** Takes the first of these that tells all namesakes apart: an ID, the name of a file, or its whole path. */
+/** Labels students with the same name, as in "Ann Lee (123)". It adds the ID or file name, or else the whole path. */
 function addLabels(students: readonly Identified<Placed>[]): void {
   const pathOf = ({ entry, submitters }: Identified<Placed>): string =>
     entry ? `row ${entry.row + 1}` : submitters[0]!.path;
@@ -165,6 +173,7 @@ function addLabels(students: readonly Identified<Placed>[]): void {
   }
 }
 
+/** A student for each row of the class list. `hasWorkLeft` says whether some submitter has no row. */
 function studentsOn<File extends Placed>(
   entries: readonly ListEntry[],
   submitters: readonly Submitter<File>[],
@@ -211,14 +220,14 @@ function studentsOn<File extends Placed>(
   });
 }
 
-/** The row is proven, but the list may lack a namesake from another section. */
+/** Warns if a row has uploads that may be from two students. The list may lack a student with the same name. */
 function joinedRemarks(submitters: readonly Submitter[]): Remark[] {
   const hasId = ({ typed }: Submitter): boolean => typed.flatMap(idsIn).length > 0;
-  const loose = submitters.filter(({ uploader, match }) => !uploader && !match);
-  if (loose.length < 2 || loose.every(hasId)) return [];
-  if (!areAtOdds(currentAnswersIn(loose.flatMap(({ files }) => files)))) return [];
+  const withoutAccount = submitters.filter(({ uploader, match }) => !uploader && !match);
+  if (withoutAccount.length < 2 || withoutAccount.every(hasId)) return [];
+  if (!mayBeFromTwoStudents(currentAnswersIn(withoutAccount.flatMap(({ files }) => files)))) return [];
 
-  const paths = loose.map(({ path }) => `“${path}”`).join(' and ');
+  const paths = withoutAccount.map(({ path }) => `“${path}”`).join(' and ');
   return [{ kind: 'unclear match', text: `${paths} count together, because they fit only this row.` }];
 }
 

@@ -1,6 +1,9 @@
 /**
- * Joins the uploads that belong together by the teacher's word or by their own evidence. A class list then joins the
- * submitters who prove the same row.
+ * Groups uploads into submitters. An upload is all that one account sent, or one zip, folder or file. A submitter is a
+ * group of uploads that seem to be from one person. A class list may later join several submitters in one row.
+ *
+ * The evidence is the teacher's matches, the account, the typed name or ID, the folder, and the profile. A profile is
+ * the random ID that a student's browser writes into each of her files.
  */
 import { isZipName } from '../../../files/decoded';
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
@@ -24,6 +27,7 @@ import {
 export interface Submitter<File extends Placed = Placed> {
   key: string;
   uploads: Upload<File>[];
+  /** The account on a learning platform, if the files came in its download. */
   uploader: Uploader | undefined;
   /** The different names in the files. */
   typed: string[];
@@ -32,8 +36,9 @@ export interface Submitter<File extends Placed = Placed> {
   path: string;
   /** Outside a platform's download: the name of a folder or file that names rows of the class list. */
   folder: string | undefined;
+  /** Tells this submitter's folder from a classmate's, as in `Upload`. */
   ownFolder: string | undefined;
-  /** The teacher's latest word on these uploads. */
+  /** The teacher's latest decision about whose uploads these are. */
   match: MatchMark | undefined;
   /** Without a class list: all submitters of this name, if only the teacher can tell whether they are one student. */
   namesakes: Submitter<File>[];
@@ -51,12 +56,13 @@ export function nameOfSubmitter({ uploader, typed }: Submitter): string {
 const downloadsOf = ({ files }: Pick<Upload, 'files'>): string[] =>
   files.flatMap(({ uploaders }) => uploaders.map(({ download }) => download));
 
-/** A platform gives each student one account. Moodle numbers them anew for each assignment, and so for each download. */
+/** Whether these are two people's accounts. Moodle's IDs differ between downloads, so they must share one. */
 export function areTwoAccounts(one: Upload | Submitter, other: Upload | Submitter): boolean {
   if (!one.uploader || !other.uploader || one.uploader.id === other.uploader.id) return false;
   return downloadsOf(one).some((download) => downloadsOf(other).includes(download));
 }
 
+/** `matches` has the teacher's decisions. `index` searches the class list, and is undefined without one. */
 export function submittersOf<File extends Placed>(
   uploads: readonly Upload<File>[],
   matches: ReadonlyMap<Upload, MatchMark>,
@@ -68,15 +74,19 @@ export function submittersOf<File extends Placed>(
 
   const accounts = uploads.filter(({ uploader }) => uploader);
   const others = uploads.filter(({ uploader }) => !uploader);
+
+  // With a class list, the row joins uploads with the same ID later.
   const { withId, rest } = index ? { withId: [], rest: others } : byTypedId(others);
 
+  // Group the rest by name. Then split each group wherever it may hold two students' work.
   const byName = groupsOf(rest, (upload) => JSON.stringify([keyOfName(upload.typed[0]!), folderIn(upload)]));
   const sameName = byName.flatMap(byOwnFolder);
   const byEvidence = sameName
     .flatMap(withCopiesApart)
     .flatMap((all) => (index ? byProfile(all) : byProfileOrAnswers(all, graded)));
 
-  // A late upload follows the match of the earlier ones. Without a profile, it may be a listed namesake's instead.
+  // An upload that arrives after the teacher matched its group gets the same match. With a class list, it needs a
+  // profile for that, or it could be from a listed student with the same name.
   const groups = withAccounts([...withId, ...byEvidence], accounts);
   const decided = new Map(matches);
   for (const group of groups) {
@@ -112,10 +122,10 @@ function groupsOf<One>(all: readonly One[], keyOf: (one: One) => unknown): One[]
 
 const filesOf = (uploads: readonly Upload[]): Placed[] => uploads.flatMap(({ files }) => files);
 
-/** A shorter number counts teams or weeks. */
+/** An ID has at least three digits in a row, or is an email address. The 5 in "Ann week 5" is no ID. */
 const TYPED_ID = /\d{3}|@/;
 
-/** One ID beside two different names is a typing mistake, so those uploads go by their whole text. */
+/** Groups the uploads by the ID in their typed name. "Ann 123" and "Bo 123" stay apart, because one ID is a typo. */
 function byTypedId<One extends Upload>(uploads: readonly One[]): { withId: One[][]; rest: One[] } {
   const idOf = ({ typed }: Upload) => idsIn(typed[0]!).find((id) => TYPED_ID.test(id));
   const isOneName = (same: readonly Upload[]): boolean => {
@@ -129,7 +139,7 @@ function byTypedId<One extends Upload>(uploads: readonly One[]): { withId: One[]
   return { withId: withId.flatMap(byOwnFolder), rest: uploads.filter((upload) => !idOf(upload)) };
 }
 
-/** Where each student has a folder, it tells a copy of a classmate's file from the original. */
+/** Splits uploads with one name by their folders, if each has its own. Bo's folder may hold a copy of Ann's file. */
 function byOwnFolder<One extends Upload>(uploads: One[]): One[][] {
   const haveFolders = uploads.every(({ ownFolder }) => ownFolder !== undefined);
   return haveFolders ? groupsOf(uploads, ({ ownFolder }) => ownFolder) : [uploads];
@@ -142,7 +152,7 @@ function withCopiesApart<One extends Upload>(uploads: One[]): One[][] {
     : [uploads];
 }
 
-/** Takes uploads with one name. Without a profile, only the single files of one folder stay together. */
+/** Splits uploads with one name by profile. Without a profile, those in one folder stay together if no task repeats. */
 function byProfile<One extends Upload>(uploads: readonly One[]): One[][] {
   const groups = groupsOf(uploads, ({ files: [first] }) => first!.profile ?? `in ${folderOf(first!)}`);
   return groups.flatMap((group) => {
@@ -151,19 +161,19 @@ function byProfile<One extends Upload>(uploads: readonly One[]): One[][] {
   });
 }
 
-/** Takes uploads with one name. Another week's upload raises no doubt about this week's. */
+/** Keeps uploads with one name together, unless this assignment's profiles or answers suggest several students. */
 function byProfileOrAnswers<One extends Upload>(uploads: One[], graded: readonly AssignmentName[]): One[][] {
   const isGraded = (file: Placed): boolean => graded.length === 0 || !isForOtherAssignment(file, graded);
   const answers = currentAnswersIn(filesOf(uploads)).filter(isGraded);
 
   const profiles = new Set(answers.map(({ profile }) => profile));
   const lacksProfile = profiles.delete(undefined);
-  const mayBeSeveral = profiles.size > 1 || (lacksProfile && areAtOdds(answers));
+  const mayBeSeveral = profiles.size > 1 || (lacksProfile && mayBeFromTwoStudents(answers));
   return mayBeSeveral ? byProfile(uploads) : [uploads];
 }
 
-/** Whether these answers may be two students'. */
-export function areAtOdds(answers: readonly Placed[]): boolean {
+/** True if two answers to one question differ, or if no zip has all the tasks that the zips have together. */
+export function mayBeFromTwoStudents(answers: readonly Placed[]): boolean {
   return groupsOf(answers, ({ made_for }) => made_for?.identity).some((files) => {
     const byTask = groupsOf(files, ({ exercise }) => exercise);
     if (byTask.some(haveDifferentAnswers)) return true;
@@ -176,8 +186,9 @@ export function areAtOdds(answers: readonly Placed[]): boolean {
   });
 }
 
-/** Takes files for one task. An answer that one of them leaves out differs from nothing. */
+/** Whether these files for one task answer any question differently. Unanswered questions are ignored. */
 function haveDifferentAnswers(files: readonly Placed[]): boolean {
+  // Each element is a pair of a question and its answer.
   const given = files.flatMap(({ items, part_scores, kind, digest, sequence, score }): unknown[][] => {
     if (items) {
       const answered = items.filter((item) => item.kind === 'goal' || item.answer !== '');
@@ -187,7 +198,9 @@ function haveDifferentAnswers(files: readonly Placed[]): boolean {
       return [...part_scores.entries()].filter(([, partScore]) => partScore !== null);
     return [['whole task', digest ?? `${sequence} ${score}`]];
   });
-  return groupsOf(given, ([question]) => question).some((all) => all.some(([, one]) => one !== all[0]![1]));
+
+  const byQuestion = groupsOf(given, ([question]) => question);
+  return byQuestion.some((pairs) => pairs.some(([, answer]) => answer !== pairs[0]![1]));
 }
 
 /** A file that came by email joins the account that has its name and its profile, if only one has. */
@@ -208,10 +221,11 @@ function withAccounts<One extends Upload>(groups: readonly One[][], accounts: re
   return [...ofAccount.values(), ...apart];
 }
 
+/** The first match, if all of them name the same person. */
 const sharedMatch = (matches: readonly MatchMark[]): MatchMark | undefined =>
   new Set(matches.map(personIn)).size === 1 ? matches[0] : undefined;
 
-/** The teacher's matches split groups and join them. With a class list, its rows do the joining for matches to a row. */
+/** Splits and joins groups by the teacher's matches. With a class list, matches to one row are joined later. */
 function regrouped<One extends Upload>(
   groups: readonly One[][],
   matches: ReadonlyMap<Upload, MatchMark>,
@@ -227,6 +241,7 @@ function regrouped<One extends Upload>(
     }
   }
 
+  // Not even a match can join two accounts from one download.
   return groupsOf(groups.flat(), (upload) => keys.get(upload)).flatMap((group) => {
     const accounts = group.filter(({ uploader }) => uploader);
     const clashes = accounts.some((one) => accounts.some((other) => areTwoAccounts(one, other)));
@@ -234,6 +249,7 @@ function regrouped<One extends Upload>(
   });
 }
 
+/** Notes the submitters who share a name, until the teacher has said for each of them whose work it is. */
 function addNamesakes(submitters: readonly Submitter[], sameName: readonly Upload[][]): void {
   const byUpload = indexBy(submitters, ({ uploads }) => uploads);
 

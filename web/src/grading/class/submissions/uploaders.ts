@@ -1,6 +1,9 @@
 /**
- * Finds who uploaded each file, from the names that platforms give to files and folders. The outermost
- * such name counts, because a student chooses all the names inside an upload.
+ * Finds the account that uploaded each file, from the names that learning platforms give to files and folders.
+ *
+ * Any name in a path that has a platform's pattern is a "candidate". Usually the outermost one counts, because a
+ * student chooses all the names inside an upload. But the teacher's own name for the whole download may have such a
+ * pattern by chance, so a candidate that holds most of the class is skipped.
  */
 import type { Upload } from '../../../engine/pkg/raft_playground.js';
 import { segmentsOf, type GradescopeSubmission, type SubmittersByFolder } from './gradescope-metadata';
@@ -9,7 +12,7 @@ import { fitsName, keyOfName, tidy, type Person } from '../names/names';
 import type { PlatformName } from './platforms';
 import { uploadsIn } from './upload-names';
 
-/** The name is empty if the export leaves it out. The IDs are the school's, and never a platform's own number. */
+/** An account on a platform. Its `name` is empty if the export leaves it out. Its `ids` are only the school's. */
 export interface Uploader extends Person {
   platform: PlatformName;
   /** The same for all uploads of one student. Stored marks have it. */
@@ -146,8 +149,10 @@ const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].fil
 function isClearlyUpload(occurrences: readonly Occurrence[]): boolean {
   const { uploaders } = occurrences[0]!;
   if (uploaders[0]!.isCertain) return true;
+
   const names = distinct(occurrences.map(({ typed }) => typed));
   if (names.length <= 1 && occurrences.every(({ inner }) => inner === undefined)) return true;
+
   const fitting = names.filter((typed) => fitsName(typed, uploaders[0]!.name));
   const holdsSeveral = distinct(occurrences.map(({ inner }) => inner ?? '')).length > 1;
   return !holdsSeveral && fitting.length > 0 && fitting.length >= names.length / 2;
@@ -162,7 +167,8 @@ export function uploadersOf(files: readonly SubmittedFile[]): Uploader[][] {
   const clear = [...byKey.values()].filter(isClearlyUpload);
   const uploads = new Set(clear.map(([first]) => first!.key));
   const clearByParent = indexBy(clear, (occurrences) => occurrences.map(({ parent }) => parent));
-  // The others hold other people's work: either a whole export, or an upload with friends' files.
+
+  // The other candidates hold several people's work: either a whole export, or an upload with friends' files.
   // An export has most of the class inside it, and an upload has most of the class beside it.
   for (const [key, occurrences] of byKey) {
     const inside = distinct(occurrences.map(({ inner, typed }) => inner ?? typed)).length;

@@ -1,4 +1,9 @@
-/** Sorts files into uploads, before anything is known about the class. */
+/**
+ * Sorts files into uploads, before anything is known about the class. In a learning platform's download, an upload is
+ * all that one account (the uploader) sent. Otherwise it is one zip, folder or single file.
+ *
+ * Each upload gets keys, by which the teacher's stored decisions (marks and matches) find it again.
+ */
 import { isZipName } from '../../../files/decoded';
 import { digest } from '../../../share/digest';
 import type { Placed } from '../../results';
@@ -7,9 +12,8 @@ import { indexBy } from '../names/index-by';
 import { fitsPerson, keyOfName, lettersOf, tidy, wordsOf } from '../names/names';
 import type { Uploader } from './uploaders';
 
-/** All that one account sent or, outside a platform's download, one zip, folder or single file. */
 export interface Upload<File extends Placed = Placed> {
-  /** Name this upload in a mark or a match. The first is for a new one, and the others may be in stored ones. */
+  /** A new mark or match uses the first key. Stored ones may use any of them. */
   keys: string[];
   uploader: Uploader | undefined;
   /** The different names in the files. Without an uploader, there is exactly one. */
@@ -21,17 +25,18 @@ export interface Upload<File extends Placed = Placed> {
   segments: string[];
   /** Whether the work has a folder to itself, as on a platform that we don't know. */
   hasFolder: boolean;
-  /** What the name of that folder says besides the typed name. */
+  /** Tells that folder from a classmate's: its path or, if its name repeats the typed name, the IDs in its name. */
   ownFolder?: string | undefined;
 }
 
+/** The names that students typed into these files, with one spelling for each. */
 export function typedIn(files: readonly Placed[]): string[] {
   const names = files.map(({ studentName }) => tidy(studentName)).filter((name) => name !== '');
   const spellings = indexBy(names.sort(), (name) => [keyOfName(name)]);
   return Array.from(spellings.values(), ([first]) => first!);
 }
 
-/** A copy of a classmate's file has the classmate's profile, which says nothing about the account that uploaded it. */
+/** The random ID of the student's browser profile. Undefined if the file has another name than its uploader. */
 export function profileOf({
   profile,
   studentName,
@@ -41,7 +46,7 @@ export function profileOf({
   return isOwn ? profile : undefined;
 }
 
-/** A student's zip may also have an answer that the teacher's edit has voided. */
+/** Leaves out damaged files, and answers that no longer count because the teacher has edited their task. */
 export const currentAnswersIn = <File extends Placed>(files: readonly File[]): File[] =>
   files.filter(({ file, exercise }) => exercise !== '' && !file.endsWith('.earlier.json'));
 
@@ -55,7 +60,7 @@ const foldersOf = (path: string): string[] => segmentsOf(path).slice(0, -1);
 /** The folder or zip that directly holds a file. */
 export const folderOf = ({ file }: Placed): string => foldersOf(file).join('/');
 
-/** Outermost first. */
+/** For "a/b/c.json", returns "a" and "a/b". */
 function pathsAround(file: string): string[] {
   const folders = foldersOf(file);
   return folders.map((_, last) => folders.slice(0, last + 1).join('/'));
@@ -106,25 +111,27 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
     return uploadOf(files, [key], uploader);
   });
 
-  // Single files beside other students' files, or two for one task, may be from two namesakes.
+  // Files without an account form a batch if they have the same folder, name and profile. A batch is split into single
+  // files if its folder has other names too, or if a task repeats. It may then be from two students with one name.
   const others = known.filter(({ uploaders }) => uploaders.length === 0);
   const batches = [
     ...indexBy(others, (file) => [
       JSON.stringify([folderOf(file), keyOfName(file.studentName), file.profile]),
     ]).values(),
   ];
-  const isWhole = (files: File[]): boolean =>
+  const isOneUpload = (files: File[]): boolean =>
     files.length === 1 || (withOneName.has(folderOf(files[0]!)) && !repeatsTask(files));
   const pieces = new Map(
-    batches.map((files) => [files, isWhole(files) ? [files] : files.map((file) => [file])]),
+    batches.map((files) => [files, isOneUpload(files) ? [files] : files.map((file) => [file])]),
   );
 
-  // In a student's own folder, equal answers from one profile may be a classmate's copy.
+  // A profile shows who sent a file, except in a student's own folder. There, the file may be a copy of a classmate's.
   const showsSender = (file: Placed): boolean =>
     file.profile !== undefined && ownFolderOf(file) === undefined;
 
   // A mark may name a whole batch, if it was given before the classmates' files arrived.
-  const keys = keysOfWork([...new Set([...batches, ...[...pieces.values()].flat()])], showsSender);
+  const allPieces = [...pieces.values()].flat();
+  const keys = keysOfWork([...new Set([...batches, ...allPieces])], showsSender);
   const loose = [...pieces].flatMap(([batch, own]) =>
     own.map((files) => uploadOf(files, [...new Set([...keys.get(files)!, ...keys.get(batch)!])])),
   );
@@ -146,8 +153,10 @@ function withoutTypedName(folder: string, typed: string): string | undefined {
 }
 
 /**
- * A key names the answers, and as little of their path as tells equal answers apart. The rest of the path differs
- * between the page and the command line. A zip that one student sent again also keeps the key that it had alone.
+ * The keys of uploads without an account, such as "work <hash> ann/election.json". The hash covers the name, the
+ * answers and the profile. The first key adds only as much of the path's end as tells equal uploads apart, because the
+ * path's start differs between the page and the command line. If one student sent the same zip twice, both copies also
+ * keep the keys that they would have alone.
  */
 function keysOfWork<Files extends readonly Placed[]>(
   all: readonly Files[],
