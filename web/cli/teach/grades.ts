@@ -319,14 +319,15 @@ export function withMatchOptions(results: readonly Result[], marks: Marks, wante
 
 function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): GradingOptions {
   const { points, names, latest } = results.find(({ assignment }) => assignment)?.assignment ?? {};
-  if (points) return { set: Object.keys(points), titles, points, assignments: names, latestIn: latest };
+  if (points)
+    return { assignedTasks: Object.keys(points), titles, points, assignments: names, latestIn: latest };
   const known = results.filter(({ exercise, verdict }) => exercise !== '' && verdict !== 'unknown-exercise');
   const ids = known.map(({ exercise }) => exercise).sort();
   const pointsOfTasks = known.flatMap(({ exercise, max_points }) =>
     max_points === undefined ? [] : [[exercise, max_points] as const],
   );
   return {
-    set: null,
+    assignedTasks: null,
     titles: new Map(ids.map((id) => [id, titles.get(id) ?? id])),
     points: Object.fromEntries(pointsOfTasks),
   };

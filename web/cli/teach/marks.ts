@@ -16,7 +16,7 @@ import {
   resultIn,
   rowsOf,
   classTableOf,
-  type Row,
+  type GradedFile,
   type GradingOptions,
 } from '../../src/grading/class/class-table/class-table';
 import type { Result } from '../../src/grading/results';
@@ -77,7 +77,7 @@ function markedShard(
 }
 
 /** Adds to each result those of these marks that have its name or its account. */
-function withMarksForMerge(rows: readonly Row[], marks: readonly Mark[]): Result[] {
+function withMarksForMerge(rows: readonly GradedFile[], marks: readonly Mark[]): Result[] {
   const byOwner = indexBy(marks, (mark) =>
     mark.kind === 'match' || mark.kind === 'accepted' ? [] : [keyOfName(mark.name), mark.uploader],
   );

@@ -11,7 +11,7 @@ import { count } from '../../src/ui/format';
 import css from './code-details.css?inline';
 import { failureOnPage } from './code-judge';
 import { marksOf, type FirstFailure, type Marks } from './first-failure';
-import type { Row } from '../../src/grading/class/class-table/class-table';
+import type { GradedFile } from '../../src/grading/class/class-table/class-table';
 import { knownTexts } from '../../src/teach/submissions/class-table-state';
 import { Verdict } from '../../src/teach/class-table/verdict';
 import { linesOf, writtenLines } from './written';
@@ -28,7 +28,7 @@ function starterFor(id: string, program: Program): Program | undefined {
 }
 
 /** Undefined while the program runs again. */
-function useFailure({ failedRun, reason }: Row, program: Program): FirstFailure | null | undefined {
+function useFailure({ failedRun, reason }: GradedFile, program: Program): FirstFailure | null | undefined {
   const [known, setKnown] = useState<{ of: unknown; failure: FirstFailure | null }>();
   useEffect(() => {
     if (!failedRun) return undefined;
@@ -42,7 +42,7 @@ function useFailure({ failedRun, reason }: Row, program: Program): FirstFailure 
   return known?.of === failedRun ? known.failure : undefined;
 }
 
-export function CodeDetails({ row, program }: { row: Row; program: Program }) {
+export function CodeDetails({ row, program }: { row: GradedFile; program: Program }) {
   const failure = useFailure(row, program);
   const starter = useMemo(() => starterFor(row.exercise, program), [row.exercise, program]);
   const files = Object.entries(program.files).map(([name, code]): SourceProps => {
@@ -75,7 +75,7 @@ function legendOf(marks: Marks | null | undefined): string {
 }
 
 interface FailureProps {
-  row: Row;
+  row: GradedFile;
   failure: FirstFailure | null | undefined;
   /** What the marks in the code mean. */
   where: string;

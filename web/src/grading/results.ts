@@ -171,7 +171,7 @@ export function byVerdict(results: readonly Result[], graded: readonly Assignmen
 }
 
 /** A result, compared with the others. */
-export interface Placed extends Result {
+export interface ComparedResult extends Result {
   /** The rank by fewest actions, among those who found the bug; null for all others. */
   rank: number | null;
   /** How many other students did much the same. */
@@ -181,7 +181,7 @@ export interface Placed extends Result {
   uploaders: Uploader[];
 }
 
-export function placed(results: readonly Result[]): Placed[] {
+export function placed(results: readonly Result[]): ComparedResult[] {
   const ranks = ranksOf(results);
   const firsts = firstAlike(results);
   const uploaders = uploadersOf(results);
@@ -228,7 +228,7 @@ const COLUMNS = [
   ['alike', 'alike'],
   ['sequence', 'sequence'],
   ['reason', 'reason'],
-] as const satisfies readonly (readonly [string, keyof Placed])[];
+] as const satisfies readonly (readonly [string, keyof ComparedResult])[];
 
 /** A table for a spreadsheet (RFC 4180). */
 export function asCsv(results: readonly Result[]): string {

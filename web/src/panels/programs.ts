@@ -1,7 +1,7 @@
 /** All that the page asks of the debugger. The playground must not import it, so `main.tsx` says how to load it. */
 import type { ComponentType } from 'preact';
 import type { Playback } from '../engine/playback/events';
-import type { Row } from '../grading/class/class-table/class-table';
+import type { GradedFile } from '../grading/class/class-table/class-table';
 import type { Result } from '../grading/results';
 import type { CodingStep } from '../grading/steps';
 import type { Language, Program } from '../files/program';
@@ -38,7 +38,7 @@ interface Parts {
   servedTest: { openServedTest(secret: string): Promise<void> };
   labReport: { openLabReport(file: Playback): Promise<void> };
   stepForm: { StepForm: ComponentType; openStepFile(text: string): boolean };
-  codeDetails: { CodeDetails: ComponentType<{ row: Row; program: Program }> };
+  codeDetails: { CodeDetails: ComponentType<{ row: GradedFile; program: Program }> };
   codeJudge: {
     judgeOnPage(
       text: string,

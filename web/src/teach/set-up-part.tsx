@@ -12,7 +12,7 @@ import { CheckedWarning, Feedback } from './assignment/parts';
 import { GradingOptions } from './assignment/grading-options';
 import { due, exercises, lessons, ownTasks, steps, title } from './assignment/form';
 import { addFiles, saveReminder } from './assignment/read-files';
-import { bundled, missing, tasksSetUp, unsalted } from './assignment/set-up';
+import { bundled, missing, tasksInForm, unsalted } from './assignment/set-up';
 import { copyLink, saveAssignmentFile } from './assignment/share';
 import { feedback } from './assignment/form-message';
 import { StorageQuestion } from './salts/storage-question';
@@ -102,7 +102,7 @@ function Contents() {
   };
   const chosen = Object.entries(counts).filter(([, many]) => many > 0);
   const parts = chosen.map(([what, many]) => plural(many, what));
-  const tasks = tasksSetUp(bundled.value);
+  const tasks = tasksInForm(bundled.value);
   if (tasks.points) {
     const total = idsOfTasks(tasks).reduce((sum, id) => sum + pointsOf(tasks.points, id), 0);
     parts.push(plural(Number(total.toFixed(2)), 'point'));
@@ -116,7 +116,7 @@ async function saveAutograder(): Promise<void> {
 }
 
 function AutograderButton() {
-  const isGraded = idsOfTasks(tasksSetUp(bundled.value)).length > 0;
+  const isGraded = idsOfTasks(tasksInForm(bundled.value)).length > 0;
   return (
     <button disabled={missing.value !== null || !isGraded} onClick={() => ifValid(saveAutograder)}>
       <Icon name="save" />

@@ -12,7 +12,7 @@ import { filesOfDrop, filesOfInput } from '../panels/files/dropped';
 import {
   cancel,
   clear,
-  judge,
+  gradeAll,
   judgedWith,
   lacksSalt,
   marksRead,
@@ -24,9 +24,9 @@ import {
   regradeAfterEdits,
   gradingSalt,
   allUseAnotherSalt,
-  take,
+  addDroppedFiles,
   typeSalt,
-  wrong,
+  dropErrors,
   wrongSalt,
 } from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
@@ -54,8 +54,8 @@ const VIEWS = { students: ClassTableView, answers: ClassAnswers, files: Table };
 
 const isBusy = computed(() => progress.value !== null || preparing.value !== null);
 
-const takeDrop = (transfer: DataTransfer): void => void filesOfDrop(transfer).then(take);
-const takePicked = (input: HTMLInputElement): void => void take(filesOfInput(input));
+const takeDrop = (transfer: DataTransfer): void => void filesOfDrop(transfer).then(addDroppedFiles);
+const takePicked = (input: HTMLInputElement): void => void addDroppedFiles(filesOfInput(input));
 
 export function Submissions() {
   useLayoutEffect(regradeAfterEdits, []);
@@ -102,10 +102,10 @@ export function Submissions() {
             />
             <FilePicker label="Choose files…" accept={GRADING_FILES} picked={takePicked} />
             {!busy && !stale && left === 0 && results.value.some(({ verdict }) => verdict === 'unjudged') ? (
-              <button onClick={() => void judge()}>Grade again</button>
+              <button onClick={() => void gradeAll()}>Grade again</button>
             ) : null}
             {stale || left > 0 ? (
-              <button class="primary" onClick={() => void judge()}>
+              <button class="primary" onClick={() => void gradeAll()}>
                 {stale ? 'Regrade with this salt' : 'Grade all'}
               </button>
             ) : null}
@@ -128,7 +128,7 @@ export function Submissions() {
       {editNote.value ? <Feedback of={editNote.value} /> : null}
       <OtherAssignments />
       <ul class="wrong" role="alert">
-        {wrong.value.map((line) => (
+        {dropErrors.value.map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>
@@ -248,7 +248,7 @@ async function saveFeedback(): Promise<void> {
       (done, all) => (writing.value = `Writing ${count(done + 1)} of ${count(all)}…`),
     );
   } catch (failure) {
-    wrong.value = [`No feedback was saved: ${(failure as Error).message}.`];
+    dropErrors.value = [`No feedback was saved: ${(failure as Error).message}.`];
   }
   writing.value = null;
 }

@@ -6,7 +6,7 @@ import { filesForTeach, teachPart as part, type TeachPart } from '../state/place
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { hasAssignments } from './assignment/assignments';
-import { take } from './submissions/submissions';
+import { addDroppedFiles } from './submissions/submissions';
 import { Submissions } from './submissions-part';
 import markingCss from './marking/marking.css?inline';
 import { Ready } from './ready/ready-part';
@@ -44,7 +44,12 @@ function takeWaitingFiles(files: readonly File[]): void {
   );
   part.value = isAssignment ? 'set-up' : 'submissions';
   if (isAssignment) void addFiles(files);
-  else void take({ files: files.map((file) => ({ name: file.name, file })), skipped: [], unread: [] });
+  else
+    void addDroppedFiles({
+      files: files.map((file) => ({ name: file.name, file })),
+      skipped: [],
+      unread: [],
+    });
 }
 
 export function Teach() {

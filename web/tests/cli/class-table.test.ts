@@ -125,7 +125,7 @@ async function edit({ when = 7, points = 1, hasNewOption = false } = {}): Promis
 }
 
 const drop = (name: string, text: string): Promise<void> =>
-  submissions.take({ files: [{ name, file: new File([text], name) }], skipped: [], unread: [] });
+  submissions.addDroppedFiles({ files: [{ name, file: new File([text], name) }], skipped: [], unread: [] });
 
 const NAMES = ['Ana', 'Ben', 'Cy'];
 

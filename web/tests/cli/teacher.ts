@@ -103,7 +103,7 @@ export class Teacher {
   }
 
   get table() {
-    const tasks = { set: NAME.tasks, titles: new Map(), points: POINTS, assignments: [NAME] };
+    const tasks = { assignedTasks: NAME.tasks, titles: new Map(), points: POINTS, assignments: [NAME] };
     return classTableOf(rowsOf(this.#results), {
       ...tasks,
       classList: this.#list,

@@ -110,7 +110,7 @@ async function mergedTotals(week: Week, marks: readonly Mark[]): Promise<string[
   for (const part of [1, 2, 3]) {
     const own = resultsOf(week).filter((_, nth) => nth % 3 === part - 1);
     const results = own.map((result) => ({ ...result, shard: { part, of: 3 } }));
-    const marked = applyMarks(results, { set: null, titles: new Map(), marks: latestMarks(marks) });
+    const marked = applyMarks(results, { assignedTasks: null, titles: new Map(), marks: latestMarks(marks) });
     shards.push(await write(`${part}.jsonl`, marked.map(resultAsJson).join('\n')));
   }
 

@@ -85,7 +85,7 @@ function totalOf(
   const results = texts.map((text, nth) => ({ ...resultOf(text, verdicts), file: `${nth}.json` }));
 
   const gradingOptions = {
-    set: idsOfTasks(assignment),
+    assignedTasks: idsOfTasks(assignment),
     titles: new Map(),
     assignments: [nameOfAssignment(assignment)],
   };

@@ -8,7 +8,7 @@ import type {
 } from '../../engine/pkg/raft_playground';
 import { kindOfSet } from '../../share/generated-set';
 import { captionOf, namesOf } from '../../share/puzzle-words';
-import type { Cell, Row } from '../class/class-table/class-table';
+import type { Cell, GradedFile } from '../class/class-table/class-table';
 import { labeled, numbered, paragraph, type Block } from './blocks';
 import { missedCases } from './cases';
 import { answerOf, inquire, type Sources } from './sources';
@@ -24,7 +24,7 @@ async function countedParts<Part>(
   sources: Sources,
   partsOf: (whom: ForWhom, answers: unknown[]) => Promise<Part[]>,
 ): Promise<Part[]> {
-  const byFile = new Map<Row, Part[]>();
+  const byFile = new Map<GradedFile, Part[]>();
   for (const row of new Set(cell.sources)) {
     const { exercise: id, studentName, file } = row;
     const whom = { exercise: sources.textOfTask(id) ?? id, key: sources.keyFor(id), studentName };

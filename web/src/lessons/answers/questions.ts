@@ -1,7 +1,7 @@
 /**
  * Stores what a student types in reply to the questions in a teacher's own task.
  *
- * Such a task has one answer file, which holds both the typed answers (`Given`) and the student's best run so far.
+ * Such a task has one answer file, which holds both the typed answers (`TypedAnswers`) and the student's best run so far.
  * Each keystroke updates that file. The stored score counts only the run, so a better run can replace a worse one
  * while the typed answers stay.
  */
@@ -14,7 +14,7 @@ import { answerOf, storeIfBetter, updateRecord, type Answer } from './store';
 import type { Answerable } from './task';
 
 /** The answers that the student has given, by the question's ID. */
-export type Given = Readonly<Record<string, string>>;
+export type TypedAnswers = Readonly<Record<string, string>>;
 
 /** A submitted file may have 200,000 bytes, and the run needs some of them. */
 const MAX_BYTES = 150_000;
@@ -31,13 +31,13 @@ export function questionNumber({ exercise }: Answerable, nth: number): number {
   return nth + (followsGoal ? 2 : 1);
 }
 
-export function givenIn(file: string | undefined): Given {
+export function givenIn(file: string | undefined): TypedAnswers {
   const answers = draftIn(file)?.answers ?? [];
   return Object.fromEntries(answers.map(({ question, answer }) => [question, answer]));
 }
 
 /** Puts these answers into the file. Skips any whose question the file lacks, as when the teacher has removed it. */
-export function withGiven(file: string, given: Given): string {
+export function withGiven(file: string, given: TypedAnswers): string {
   const merged = { ...givenIn(file), ...given };
   const answers = Object.keys(givenIn(file)).map((question) => ({ question, answer: merged[question] }));
   return JSON.stringify({ ...objectIn(file), answers });
@@ -80,7 +80,7 @@ const overlongKey = ({ owner, exercise }: Answerable) =>
   keyOfOwner(owner, `task-draft overlong-${nameOf(exercise)?.id} `);
 
 /** Typed answers that are too long for the submission. They stay in the browser until the student shortens them. */
-export function overlongOf(task: Answerable): Given {
+export function overlongOf(task: Answerable): TypedAnswers {
   const ids = questionIdsOf(task);
   if (ids.length === 0) return {};
 

@@ -19,7 +19,7 @@ import { openSubmitted, setName } from './open';
 import { awaitsName, canJudgeLocally, isInAssignment, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { advice, judgement, meetsGoal } from './verdict';
-import { addToSubmission, submission, isUnlocked } from './submit-exercise';
+import { addToSubmission, downloadSubmission, isUnlocked } from './submit-exercise';
 import { NameField } from '../assignment/name-field';
 import { useScrolledIntoView } from '../card/scrolled-into-view';
 
@@ -55,7 +55,7 @@ export function Submission({ exercise, showsFile }: { exercise: CurrentExercise;
           <button
             class={isAssigned && !hasQuestions(exercise) ? 'quiet' : ''}
             disabled={isOpen}
-            onClick={() => ifValid(() => submission(exercise, isAssigned))}
+            onClick={() => ifValid(() => downloadSubmission(exercise, isAssigned))}
           >
             Save submission
           </button>
@@ -96,7 +96,10 @@ function StoredAnswer({ exercise }: { exercise: CurrentExercise }) {
 export function UnsavedExercise({ exercise }: { exercise: CurrentExercise }) {
   if (exercise.back) return null;
   return (
-    <StorageWarning file="submission" save={() => void submission(exercise, isInAssignment(exercise))} />
+    <StorageWarning
+      file="submission"
+      save={() => void downloadSubmission(exercise, isInAssignment(exercise))}
+    />
   );
 }
 

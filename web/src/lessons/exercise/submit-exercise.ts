@@ -94,7 +94,7 @@ async function saveAssignment(exercise: CurrentExercise): Promise<void> {
 }
 
 /** Downloads the whole assignment's submission if `isAssigned`, or else a file for this exercise alone. */
-export async function submission(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
+export async function downloadSubmission(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
   // The change of name beside the field must be confirmed first.
   if (pendingName.peek() !== null) {
     document.getElementById('student-name')?.focus();

@@ -12,7 +12,7 @@ import { poll } from '../../state/run/poll';
 import { play } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';
 import { judgeAnswer } from '../answers/score';
-import { givenIn, overlongOf, storeGiven, withGiven, type Given } from '../answers/questions';
+import { givenIn, overlongOf, storeGiven, withGiven, type TypedAnswers } from '../answers/questions';
 import { answerOf } from '../answers/store';
 import type { CurrentExercise } from '../state/current';
 import { check } from '../exercise/check';
@@ -43,7 +43,7 @@ addStyles(noRunCss);
 const MAX_NUMBER_LENGTH = 100;
 
 /** An author's preview stores nothing. */
-const givenTo = (at: CurrentExercise): Given =>
+const givenTo = (at: CurrentExercise): TypedAnswers =>
   at.back ? answers.value : givenIn(answerOf(taskOf(at))?.text);
 
 /** The file that the first answer goes into. Null until the student may begin. */
@@ -104,7 +104,7 @@ export function Questions({ exercise, goal }: { exercise: CurrentExercise; goal:
   const task = taskOf(exercise);
   const blankFile = useBlankFile(exercise);
   const gradedOf = useGraded(exercise, blankFile);
-  const checked = useSignal<Given | null>(null);
+  const checked = useSignal<TypedAnswers | null>(null);
   const checkedKeys = useSignal<AnswerKeys | null>(null);
   if (questions.length > 0 && blankFile === null) return null;
 

@@ -3,7 +3,7 @@ import type { Assignment } from '../../share/assignment';
 import { ASSIGNMENT_FILE_ENDING, assignmentFileOf } from '../../share/assignment-link';
 import { download, fileName } from '../../ui/download';
 import { isOtherSalt, formSalt } from '../salts/salts';
-import { bundled, tasksSetUp } from './set-up';
+import { bundled, tasksInForm } from './set-up';
 import { dismissShared, sharedVersion } from '../salts/shared-version';
 import { taskChanges } from './task-changes';
 import { ensureIdentity } from './assignments';
@@ -24,7 +24,7 @@ export function EditWarning() {
   const shared = sharedVersion.value;
   if (shared === null || bundled.value.length === 0) return null;
 
-  const changes = taskChanges(shared, tasksSetUp(bundled.value), bundled.value);
+  const changes = taskChanges(shared, tasksInForm(bundled.value), bundled.value);
   if (isOtherSalt(shared, formSalt.value)) changes.unshift('Changed: the salt');
   if (changes.length === 0) return null;
 

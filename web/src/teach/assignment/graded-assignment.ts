@@ -6,7 +6,7 @@ import { idsOfTasks } from '../../share/assignment';
 import { knownIdentity } from './assignments';
 import type { DroppedAssignment } from './assignment-files';
 import { counts, title, version } from './form';
-import { bundled, tasksSetUp } from './set-up';
+import { bundled, tasksInForm } from './set-up';
 
 /** Without the teacher's marks. */
 export const results = signal<readonly Result[]>([]);
@@ -19,7 +19,7 @@ export const isReadyHomework = computed(() => droppedAssignment.value?.file === 
 /** The assignment in the form. Null if another one was dropped, or if the results are all for other tasks. */
 export const setUpAssignment = computed(() => {
   if (droppedAssignment.value !== null) return null;
-  const tasks = tasksSetUp(bundled.value);
+  const tasks = tasksInForm(bundled.value);
   const ids = idsOfTasks(tasks);
   const isMeant =
     results.value.length === 0
@@ -40,5 +40,5 @@ export const gradedIdentity = (): string | undefined =>
 
 /** A graded item's `earlier` is a position in this list. */
 export const earlierTexts = computed(
-  () => (droppedAssignment.value ?? tasksSetUp(bundled.value)).earlier ?? [],
+  () => (droppedAssignment.value ?? tasksInForm(bundled.value)).earlier ?? [],
 );

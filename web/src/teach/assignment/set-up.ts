@@ -128,7 +128,7 @@ export async function assignmentFromForm(): Promise<Assignment | null> {
     ...(due.value.trim() === '' ? {} : { due: due.value.trim() }),
     ...(key === undefined ? {} : { key }),
     lessons: [...lessons.value].sort(),
-    ...tasksSetUp(all, sealed, sealedEarlier),
+    ...tasksInForm(all, sealed, sealedEarlier),
     ...(counts.value && { counts: counts.value }),
   });
 }
@@ -208,7 +208,7 @@ export function inUsualOrder(ids: readonly string[], all: readonly BundledExerci
 }
 
 /** The exercises and steps in the form, with their points. `all` are the bundled exercises. */
-export function tasksSetUp(
+export function tasksInForm(
   all: readonly BundledExercise[],
   custom: readonly OwnExercise[] = ownTasks.value,
   earlierTexts: readonly string[] = earlier.value ?? [],

@@ -11,7 +11,7 @@ import { Select } from '../../ui/select';
 import { useId } from '../../ui/use-id';
 import { results } from '../assignment/graded-assignment';
 import { choose } from '../assignment/grading-choices';
-import { wrong } from '../submissions/submissions';
+import { dropErrors } from '../submissions/submissions';
 import { FilePicker } from '../assignment/parts';
 import {
   chooseSheet,
@@ -47,7 +47,7 @@ export function ClassListPart() {
 }
 
 async function takePicked(input: HTMLInputElement): Promise<void> {
-  wrong.value = await takeClassList(filesOfInput(input).files);
+  dropErrors.value = await takeClassList(filesOfInput(input).files);
 }
 
 function AddClassList() {

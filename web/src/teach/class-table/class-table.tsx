@@ -9,7 +9,7 @@ import {
   percent,
   type Cell,
   type Column,
-  type Row,
+  type GradedFile,
   type Student,
 } from '../../grading/class/class-table/class-table';
 import { withoutOverride } from '../../grading/class/marks/overrides';
@@ -94,7 +94,7 @@ export function ClassTableView() {
   );
 }
 
-const isOpen = (files: readonly Row[]): boolean => files.some(({ file }) => file === openedFile.value);
+const isOpen = (files: readonly GradedFile[]): boolean => files.some(({ file }) => file === openedFile.value);
 
 interface StudentRowProps {
   student: Student;
@@ -227,7 +227,7 @@ function moveFocus(e: KeyboardEvent): void {
 }
 
 /** These files may be what a student seems to be missing, so they come first. */
-function Strays({ of }: { of: readonly Row[] }) {
+function Strays({ of }: { of: readonly GradedFile[] }) {
   if (of.length === 0) return null;
   return (
     <div class="grades-strays">
@@ -252,7 +252,7 @@ function Strays({ of }: { of: readonly Row[] }) {
   );
 }
 
-function openCell(): { title: string; files: readonly Row[]; cell?: Cell; column?: Column } | null {
+function openCell(): { title: string; files: readonly GradedFile[]; cell?: Cell; column?: Column } | null {
   const { students, columns, strays } = classTable.value;
   if (openedFile.value === null) return null;
 

@@ -5,7 +5,7 @@ import { onDemand } from '../../ui/on-demand';
 import { answerIn, type Answer } from '../../grading/answer';
 import { textOfSubmission } from '../submissions/submissions';
 import { hasText } from '../../grading/class/marks/items';
-import type { Row } from '../../grading/class/class-table/class-table';
+import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { debuggerPart } from '../../panels/programs';
 import { kindOfSet } from '../../share/generated-set';
 import { ItemRow } from '../marking/item-row';
@@ -28,7 +28,7 @@ export function AlikeMark({ group }: { group: number }) {
   return group > 0 ? <span class="alike-mark">alike #{group}</span> : null;
 }
 
-export function Details({ row }: { row: Row }) {
+export function Details({ row }: { row: GradedFile }) {
   const { file, verdict, reason, parts, rank } = row;
   const answer = useAnswer(row);
   const program = answer?.program;
@@ -83,7 +83,7 @@ export function Details({ row }: { row: Row }) {
   );
 }
 
-function Alike({ to }: { to: Row }) {
+function Alike({ to }: { to: GradedFile }) {
   if (to.group === 0) return null;
   const others = rows.value.filter(({ group, file }) => group === to.group && file !== to.file);
   const names = others
@@ -103,7 +103,7 @@ function Alike({ to }: { to: Row }) {
 }
 
 /** Null if the file can no longer be read; undefined while it is read, and for a file without an exercise. */
-function useAnswer({ file, exercise, items }: Row): Answer | null | undefined {
+function useAnswer({ file, exercise, items }: GradedFile): Answer | null | undefined {
   const [read, setRead] = useState<{ file: string; answer: Answer | null } | null>(null);
   useEffect(() => {
     void textOfSubmission(file).then((text) =>

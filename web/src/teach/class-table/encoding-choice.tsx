@@ -2,7 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { decodedAs, ENCODINGS, labelOfEncoding } from '../../files/encodings';
 import { Select } from '../../ui/select';
-import { wrong } from '../submissions/submissions';
+import { dropErrors } from '../submissions/submissions';
 import {
   chooseEncoding,
   classListFile,
@@ -40,7 +40,7 @@ export function EncodingChoice({ of }: { of: UndecodedClassList }) {
       <button
         class="primary"
         disabled={text === null}
-        onClick={() => (wrong.value = chooseEncoding(of, encoding))}
+        onClick={() => (dropErrors.value = chooseEncoding(of, encoding))}
       >
         Use this encoding
       </button>

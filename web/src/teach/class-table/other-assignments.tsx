@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import { isDerived } from '../../share/assignment-id';
 import { plural } from '../../ui/format';
 import { gradedIdentity, isReadyHomework, results } from '../assignment/graded-assignment';
-import { chooseOwn, chooseReady, judge } from '../submissions/submissions';
+import { chooseOwn, chooseReady, gradeAll } from '../submissions/submissions';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
 import { isComplete, lacksAssignment } from '../submissions/class-table-state';
 
@@ -29,7 +29,7 @@ const others = computed(() => {
 function gradeInstead({ name, isOwn, ready }: NamedAssignment): void {
   if (ready && !(isOwn && isReadyHomework.value)) chooseReady(ready);
   else chooseOwn(name.identity);
-  void judge();
+  void gradeAll();
 }
 
 function labelOf(other: NamedAssignment): string {

@@ -2,13 +2,13 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ReplicaReview } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/class-table/class-table';
+import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { reviewBlocks } from '../../grading/feedback/cases';
 import { Blocks } from '../feedback/blocks';
 import { reviewsOf } from '../submissions/graded-puzzles';
 
 /** Only for a submission that was graded, so that its answers are known to be valid. */
-export function ReplicaDetails({ row }: { row: Row }) {
+export function ReplicaDetails({ row }: { row: GradedFile }) {
   const shown = useSignal<ReplicaReview[] | null>(null);
   useEffect(() => void reviewsOf(row).then((loaded) => (shown.value = loaded)), [row.file]);
   return (

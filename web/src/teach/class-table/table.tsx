@@ -4,18 +4,18 @@ import { AlikeMark, Details } from './details';
 import { Outcome } from './verdict';
 import { rows } from '../submissions/class-table-state';
 import { countUnmarked } from '../../grading/class/marks/items';
-import { percent, type Row } from '../../grading/class/class-table/class-table';
+import { percent, type GradedFile } from '../../grading/class/class-table/class-table';
 
 /** Rows shown at first, and added by each "Show more". */
 export const PAGE_SIZE = 200;
 
 const COLUMNS = {
-  who: { title: 'Student', of: ({ studentName, file }: Row) => studentName || file },
-  exercise: { title: 'Exercise', of: ({ exercise }: Row) => exercise },
-  verdict: { title: 'Verdict', of: ({ verdict }: Row) => verdict },
-  score: { title: 'Score', of: ({ score }: Row) => score },
-  actions: { title: 'Actions', of: ({ actions }: Row) => actions },
-  group: { title: 'Alike', of: ({ group }: Row) => group || Number.MAX_SAFE_INTEGER },
+  who: { title: 'Student', of: ({ studentName, file }: GradedFile) => studentName || file },
+  exercise: { title: 'Exercise', of: ({ exercise }: GradedFile) => exercise },
+  verdict: { title: 'Verdict', of: ({ verdict }: GradedFile) => verdict },
+  score: { title: 'Score', of: ({ score }: GradedFile) => score },
+  actions: { title: 'Actions', of: ({ actions }: GradedFile) => actions },
+  group: { title: 'Alike', of: ({ group }: GradedFile) => group || Number.MAX_SAFE_INTEGER },
 } as const;
 
 type Column = keyof typeof COLUMNS;
@@ -29,7 +29,7 @@ const opened = signal<string | null>(null);
 const sorted = computed(() => sortedBy(rows.value, sorting.value.by, sorting.value.down));
 
 /** A stable sort: ties keep the order of the files. */
-export function sortedBy(all: readonly Row[], by: Column, down: boolean): Row[] {
+export function sortedBy(all: readonly GradedFile[], by: Column, down: boolean): GradedFile[] {
   const { of } = COLUMNS[by];
   return [...all].sort((one, other) => compared(of(one), of(other)) * (down ? -1 : 1));
 }
@@ -82,7 +82,7 @@ function Head({ by }: { by: Column }) {
   );
 }
 
-function RowOf({ row }: { row: Row }) {
+function RowOf({ row }: { row: GradedFile }) {
   const { file, studentName, exercise, score, actions, group } = row;
   const judged = exercise !== '';
   const open = opened.value === file;

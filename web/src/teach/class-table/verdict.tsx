@@ -2,9 +2,9 @@
 import { Icon } from '../../ui/icons';
 import { wasJudged } from '../../grading/class/class-table/counting';
 import { countUnmarked } from '../../grading/class/marks/items';
-import type { Row } from '../../grading/class/class-table/class-table';
+import type { GradedFile } from '../../grading/class/class-table/class-table';
 
-export function Verdict({ of: verdict, text }: { of: Row['verdict']; text?: string | undefined }) {
+export function Verdict({ of: verdict, text }: { of: GradedFile['verdict']; text?: string | undefined }) {
   const icon = verdict === 'solved' ? 'ok' : wasJudged({ verdict }) ? 'fail' : 'warn';
   return (
     <span class={`judged judged-${icon}`}>
@@ -15,7 +15,7 @@ export function Verdict({ of: verdict, text }: { of: Row['verdict']; text?: stri
 }
 
 /** A result's verdict, or how many of its written answers wait for a mark. */
-export function Outcome({ of: row, text }: { of: Row; text?: string | undefined }) {
+export function Outcome({ of: row, text }: { of: GradedFile; text?: string | undefined }) {
   const unmarked = countUnmarked(row);
   if (unmarked === 0) return <Verdict of={row.verdict} text={text} />;
   return (

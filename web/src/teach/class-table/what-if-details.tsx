@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { WhatIfResponse, WhatIfTask } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/class-table/class-table';
+import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { submittedGame, whatIfResponseIn, whatIfTaskIn } from '../../share/single-question';
 import { ChangeDiff } from '../../what-if/diff';
 import { describeTask, useModel } from '../../what-if/model';
@@ -34,7 +34,7 @@ export function WhatIfKey({ task, response }: { task: WhatIfTask; response?: Wha
 }
 
 /** Only for a submission that was graded, so that its answer is known to be valid. */
-export function WhatIfDetails({ row }: { row: Row }) {
+export function WhatIfDetails({ row }: { row: GradedFile }) {
   const submission = useSignal<string | null>(null);
   useEffect(() => void textOfSubmission(row.file).then((text) => (submission.value = text)), [row.file]);
   if (submission.value === null) return null;

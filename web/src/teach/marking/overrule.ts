@@ -3,13 +3,13 @@ import { computed } from '@preact/signals';
 import { indexBy } from '../../grading/class/names/index-by';
 import { canBeKept, hasKey, hasText, type Item } from '../../grading/class/marks/items';
 import { answerId, classAnswerId, taskId, type AnswerId } from '../../grading/class/marks/marks';
-import type { Cell, Column, Row, Student } from '../../grading/class/class-table/class-table';
+import type { Cell, Column, GradedFile, Student } from '../../grading/class/class-table/class-table';
 import { isAccepted } from '../assignment/grading-choices';
 import { classTable } from '../submissions/class-table-state';
 import { setMarks } from '../submissions/stored-marks';
 
 interface Given {
-  row: Row;
+  row: GradedFile;
   item: Item;
 }
 
@@ -33,7 +33,7 @@ export function overrideItem(cell: Cell, question: string, share: number | null,
   );
 }
 
-export function overrideTask(files: readonly Row[], share: number | null, comment: string): void {
+export function overrideTask(files: readonly GradedFile[], share: number | null, comment: string): void {
   setMarks(files.map((row) => ({ ...taskId(row), share, comment })));
 }
 

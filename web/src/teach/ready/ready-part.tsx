@@ -13,7 +13,7 @@ import { DropHere } from '../../ui/drop-here';
 import { manualAddress } from '../../ui/manual-topics';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { take } from '../submissions/submissions';
+import { addDroppedFiles } from '../submissions/submissions';
 import { FilePicker, GRADING_FILES } from '../assignment/parts';
 import { CopyLinkButton, LinkToCopyByHand, PrivateCopyButton } from './homework-buttons';
 import { tasksOf, totalsOf } from './homework-tasks';
@@ -30,7 +30,7 @@ const COVERS = [
 
 function grade(found: Found): void {
   teachPart.value = 'submissions';
-  void take(found);
+  void addDroppedFiles(found);
 }
 
 const takeDrop = (transfer: DataTransfer): void => void filesOfDrop(transfer).then(grade);

@@ -41,7 +41,7 @@ import {
 } from './class-list-state';
 import { versionQuestions } from '../assignment/versions';
 import { marks } from './stored-marks';
-import { bundled, tasksSetUp } from '../assignment/set-up';
+import { bundled, tasksInForm } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
 export const isComplete = computed(
@@ -53,7 +53,7 @@ export const canExport = computed(
 );
 
 // The teacher accepted certain totals, and an edit would give others.
-computed(() => JSON.stringify(droppedAssignment.value ?? tasksSetUp(bundled.value))).subscribe(() =>
+computed(() => JSON.stringify(droppedAssignment.value ?? tasksInForm(bundled.value))).subscribe(() =>
   forgetChoices('accepted'),
 );
 
@@ -62,7 +62,7 @@ export const knownTexts = computed(() => [
   ...linked.value.values(),
   ...bundled.value.map(({ text }) => text),
   ...droppedTasks.value.values(),
-  ...ownTexts(droppedAssignment.value ?? tasksSetUp(bundled.value)),
+  ...ownTexts(droppedAssignment.value ?? tasksInForm(bundled.value)),
 ]);
 
 export const textOfExercise = (id: string): string | undefined =>
@@ -156,7 +156,7 @@ export const classTable = computed(() => {
 
   return classTableOf(unmarkedRows.value, {
     assignments: gradedNames.value,
-    set: tasks && idsOfTasks(tasks),
+    assignedTasks: tasks && idsOfTasks(tasks),
     titles: titles.value,
     points: tasks?.points,
     classList: classList.value,

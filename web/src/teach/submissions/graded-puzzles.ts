@@ -5,7 +5,7 @@ import type {
   ReplicaAnswer,
   ReplicaReview,
 } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/class-table/class-table';
+import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { puzzleAnswersIn } from '../../lessons/answers/puzzles';
 import { examine } from '../../lessons/exercise/examiner';
 import { droppedAssignment } from '../assignment/graded-assignment';
@@ -28,7 +28,7 @@ export async function keyOfAssignment(): Promise<string | null> {
 }
 
 /** Whose puzzles or cases a file answers, and its answers. Null if the file is gone. */
-async function answeredIn({ file, exercise, studentName }: Row) {
+async function answeredIn({ file, exercise, studentName }: GradedFile) {
   const key = await keyOfAssignment();
   const text = await textOfSubmission(file);
   if (key === null || text === null) return null;
@@ -38,7 +38,7 @@ async function answeredIn({ file, exercise, studentName }: Row) {
 }
 
 /** Only for a file that was graded, so that its answers are known to be valid. Null if it is gone. */
-export async function puzzlesOf(row: Row): Promise<AnsweredPuzzle[] | null> {
+export async function puzzlesOf(row: GradedFile): Promise<AnsweredPuzzle[] | null> {
   const answered = await answeredIn(row);
   if (answered === null) return null;
 
@@ -48,7 +48,7 @@ export async function puzzlesOf(row: Row): Promise<AnsweredPuzzle[] | null> {
 }
 
 /** The same for "You are the replica". */
-export async function reviewsOf(row: Row): Promise<ReplicaReview[] | null> {
+export async function reviewsOf(row: GradedFile): Promise<ReplicaReview[] | null> {
   const answered = await answeredIn(row);
   if (answered === null) return null;
   return examine({

@@ -1,6 +1,6 @@
 /**
- * Holds the files that the teacher drops on "Submissions", and grades them. `take` sorts a drop into submissions, class
- * lists, assignments, marks and salts. `judge` then grades all submissions.
+ * Holds the files that the teacher drops on "Submissions", and grades them. `addDroppedFiles` sorts a drop into submissions, class
+ * lists, assignments, marks and salts. `gradeAll` then grades all submissions.
  *
  * The salt is an assignment's secret. Students' seeds and the encrypted answer keys depend on it, so many tasks can
  * only be graded with the right one. An assignment's `key` comes from its salt, and shows whether a salt is right.
@@ -40,7 +40,7 @@ import { assignmentsAmong } from '../assignment/named-assignments';
 import { classListsAmong, setClassList, takeClassList } from './class-list-state';
 import { fittingSalt, isSaltFile, saltInFile } from '../salts/salt-files';
 import { awaitingSalt, isBlank, formSalt, saltOf, storedSpelling, spellingOfKey } from '../salts/salts';
-import { bundled, dependsOnSalt, tasksSetUp } from '../assignment/set-up';
+import { bundled, dependsOnSalt, tasksInForm } from '../assignment/set-up';
 import { withZipsApart, withZipsOpened, type DatedFile } from './zipped';
 import { assignmentNamedIn, identityOf, randomId, type AssignmentName } from '../../share/assignment-id';
 import { browserVersionOf, editAssignment } from '../assignment/assignments';
@@ -79,7 +79,7 @@ export const linked = signal<ReadonlyMap<string, string>>(new Map());
 /** The marks in the last dropped file that had any. */
 export const marksRead = signal<readonly Mark[]>([]);
 /** Errors about the dropped files. */
-export const wrong = signal<readonly string[]>([]);
+export const dropErrors = signal<readonly string[]>([]);
 
 /** The salt that was typed, or stored for the dropped assignment, and the assignment that was being graded then. */
 const typedSalt = signal<{ text: string; identity: string | undefined } | null>(null);
@@ -98,7 +98,7 @@ export const judgedWith = signal<string | null>(null);
 
 /** Everything besides the salt that decides a verdict: the texts of the teacher's tasks, with their answer keys. */
 const taskTexts = computed(() => {
-  const assigned = ownTexts(droppedAssignment.value ?? tasksSetUp(bundled.value));
+  const assigned = ownTexts(droppedAssignment.value ?? tasksInForm(bundled.value));
   return JSON.stringify([assigned, earlierTexts.value, [...droppedTasks.value], [...linkedExercises()]]);
 });
 
@@ -112,7 +112,7 @@ export const isOutdated = computed(
 /** Call this while the table is shown, so that typing in the form starts no grading. Returns a function that stops it. */
 export const regradeAfterEdits = (): (() => void) =>
   effect(() => {
-    if (isOutdated.value && preparing.value === null) untracked(() => void judge());
+    if (isOutdated.value && preparing.value === null) untracked(() => void gradeAll());
   });
 
 /** A warning, if the salt used for judging does not match the assignment. */
@@ -154,7 +154,7 @@ async function loadCore(): Promise<boolean> {
     await loadPlaygroundCoreOnPage();
     return true;
   } catch {
-    wrong.value = ['The grader could not be loaded. Check your connection, and drop the files again.'];
+    dropErrors.value = ['The grader could not be loaded. Check your connection, and drop the files again.'];
     return false;
   } finally {
     preparing.value = null;
@@ -162,12 +162,12 @@ async function loadCore(): Promise<boolean> {
 }
 
 /** Takes in the files of one drop, and then grades all submissions again. */
-export async function take(found: Found): Promise<void> {
+export async function addDroppedFiles(found: Found): Promise<void> {
   if (!(await loadCore())) return;
 
   const saltFiles = found.files.filter(isSaltFile);
   const classLists = classListsAmong(found.files).filter((file) => !saltFiles.includes(file));
-  wrong.value = await takeClassList(classLists);
+  dropErrors.value = await takeClassList(classLists);
   const files = found.files.filter((file) => !classLists.includes(file) && !saltFiles.includes(file));
 
   // A class list changes no verdict.
@@ -180,7 +180,7 @@ export async function take(found: Found): Promise<void> {
   } finally {
     preparing.value = null;
   }
-  await judge();
+  await gradeAll();
 }
 
 async function takeSalt(files: readonly Dropped[]): Promise<void> {
@@ -214,8 +214,8 @@ async function takeFiles(found: Found): Promise<void> {
 
   const listed = await readMetadata(metadata);
   submitters = new Map([...listed.submitters, ...submitters]);
-  wrong.value = [
-    ...wrong.value,
+  dropErrors.value = [
+    ...dropErrors.value,
     ...listed.warnings,
     ...(skipped.length > 0 ? [`${skippedMessage(skipped.length)}.`] : []),
     ...unread.map((folder) => `${folder}: some of its files could not be read.`),
@@ -249,7 +249,7 @@ async function takeFiles(found: Found): Promise<void> {
   // The other files may be the teacher's assignments, tasks and marks. Beside submissions, they may be a student's.
   const hasNoSubmissions = others.length === files.length;
   const given = await assignmentFilesIn(others, hasNoSubmissions, gradingSalt.value);
-  wrong.value = [...wrong.value, ...given.wrong];
+  dropErrors.value = [...dropErrors.value, ...given.wrong];
 
   const { assignments } = given;
   const isSuperseded = (assignment: Assignment): boolean =>
@@ -292,7 +292,7 @@ async function takeAssignment(assignment: AssignmentFile): Promise<void> {
       text: `You kept this browser’s version instead of ${assignment.file}. To change that, open the file under “Your assignments”.`,
       good: true,
     };
-  if (relation === 'unclear') askAbout(assignment, () => useFile().then(judge));
+  if (relation === 'unclear') askAbout(assignment, () => useFile().then(gradeAll));
 
   // The version in use may need this file's salt, but not another one.
   const key = isStored ? lastSharedVersion(identity)?.key : droppedAssignment.value?.key;
@@ -350,7 +350,7 @@ export async function textOfSubmission(name: string): Promise<string | null> {
 }
 
 function addError(about: string): void {
-  wrong.value = [...wrong.value, about];
+  dropErrors.value = [...dropErrors.value, about];
 }
 
 /** Keeps different files with the same name apart. The same file dropped twice counts once. */
@@ -368,7 +368,7 @@ async function takeSubmission(submission: DatedFile): Promise<void> {
 }
 
 /** Judges all submissions, including those already judged with another salt. */
-export async function judge(): Promise<void> {
+export async function gradeAll(): Promise<void> {
   cancelling.abort();
   const { signal: cancel } = (cancelling = new AbortController());
   const judged: (Result | undefined)[] = [];
@@ -428,7 +428,7 @@ export async function judge(): Promise<void> {
 /** The texts of the teacher's own tasks: those in the graded assignment, and the dropped ones that it lacks. */
 async function ownTextsNow(): Promise<string[]> {
   const ofAssignment = ownTexts(
-    droppedAssignment.value ?? tasksSetUp(await bundledExercises().catch(() => [])),
+    droppedAssignment.value ?? tasksInForm(await bundledExercises().catch(() => [])),
   );
   return [...tasksById([...droppedTasks.value.values(), ...ofAssignment]).values()];
 }
@@ -493,7 +493,7 @@ export function clear(): void {
     editNote.value = null;
     versionQuestions.value = [];
     droppedTasks.value = new Map();
-    wrong.value = [];
+    dropErrors.value = [];
     wrongSalt.value = null;
     judgedWith.value = null;
     judgedTaskTexts.value = null;

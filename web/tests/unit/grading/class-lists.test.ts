@@ -23,7 +23,12 @@ const CLASS = [submission('a', 'Ann Lee', 1), submission('b', 'Bo Ng', 2), submi
 function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
   const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
-  const gradingOptions = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
+  const gradingOptions = {
+    assignedTasks: ['task'],
+    titles: new Map(),
+    points: { task: 10 },
+    countsLatest: true,
+  };
   const classTable = classTableOf(rows, { ...gradingOptions, classList: classList });
 
   const totals = classList.entries.map(

@@ -32,7 +32,7 @@ const result = (
 const titles = new Map(Object.entries({ vote: 'Vote', split: 'Split', extra: 'Extra' }));
 
 const lines = (results: Result[], more: Partial<GradingOptions> = {}): string[] =>
-  tableAsCsv(classTableOf(rowsOf(results), { set: ['split', 'vote'], titles, ...more }))
+  tableAsCsv(classTableOf(rowsOf(results), { assignedTasks: ['split', 'vote'], titles, ...more }))
     .trimEnd()
     .split('\r\n');
 
@@ -71,7 +71,9 @@ describe('the class table', () => {
   test('without an assignment counts every known task that was submitted', () => {
     const results = [result('ada', 'split', 1), result('bob', 'vote', 1)];
     expect(
-      lines([...results, result('bob', 'made-up', 0, { verdict: 'unknown-exercise' })], { set: null }),
+      lines([...results, result('bob', 'made-up', 0, { verdict: 'unknown-exercise' })], {
+        assignedTasks: null,
+      }),
     ).toEqual([
       'Student,Vote,Split,made-up (not counted),Total,Out of,Missing,Notes',
       'ada,missing,1,,1,2,Vote,',

@@ -43,7 +43,7 @@ const puzzles = (file: string, studentName: string, ...scores: (number | null)[]
 });
 
 const classTable = (results: Result[], more: Partial<GradingOptions> = {}) =>
-  classTableOf(rowsOf(results), { set: ['set'], titles: new Map(), points: { set: 5 }, ...more });
+  classTableOf(rowsOf(results), { assignedTasks: ['set'], titles: new Map(), points: { set: 5 }, ...more });
 
 const summary = (results: Result[], more: Partial<GradingOptions> = {}): string[] =>
   classTable(results, more).students.map(({ name, total, remarks }) =>
@@ -419,17 +419,17 @@ test.each([
 );
 
 test('a changed task leaves the total blank until the teacher accepts it, but an ungraded one always does', () => {
-  const set = ['set', 'other'];
+  const assignedTasks = ['assignedTasks', 'other'];
   const withOther = (verdict: Result['verdict']): Result[] => [
     puzzles('a', 'Ann', 1),
     { ...unjudged('b', 'why'), studentName: 'Ann', exercise: 'other', verdict },
   ];
-  const accepting = { set, acceptsOtherVersion: () => true };
+  const accepting = { assignedTasks, acceptsOtherVersion: () => true };
 
-  expect(summary(withOther('other-version'), { set })).toEqual(['Ann | blank | other version']);
+  expect(summary(withOther('other-version'), { assignedTasks })).toEqual(['Ann | blank | other version']);
   expect(summary(withOther('other-version'), accepting)).toEqual(['Ann | 5 | other version']);
   expect(summary(withOther('unjudged'), accepting)).toEqual(['Ann | blank | not graded']);
-  expect(summary(withOther('too-much-work'), { set })).toEqual(['Ann | 5 | rejected']);
+  expect(summary(withOther('too-much-work'), { assignedTasks })).toEqual(['Ann | 5 | rejected']);
 });
 
 test.each(seeds(10))('a file’s own name never changes who uploaded it (seed %i)', (seed) => {

@@ -34,7 +34,7 @@ function graded(list: string, uploads: readonly Upload[], choice?: ColumnChoice,
   const rows = rowsOf(uploads.map(resultOf));
   const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
   const classTable = classTableOf(rows, {
-    set: ['task'],
+    assignedTasks: ['task'],
     titles: new Map(),
     points: { task: 100 },
     classList: classList,
@@ -144,7 +144,11 @@ describe('two zips with one typed name', () => {
     const rows = rowsOf(results);
     const classList = list ? withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3')) : null;
 
-    const { students } = classTableOf(rows, { set: ['a', 'b'], titles: new Map(), classList: classList });
+    const { students } = classTableOf(rows, {
+      assignedTasks: ['a', 'b'],
+      titles: new Map(),
+      classList: classList,
+    });
     return students.filter(({ entry }) => entry || !list).map(({ total }) => total);
   }
 

@@ -302,7 +302,11 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
           ...askExercise({ ask: 'judge', submission, salt: SALT, own: [text] }),
           file: `${nth}.json`,
         }));
-        const [row] = classTableOf(rowsOf(results), { set: [id], titles: new Map(), points }).students;
+        const [row] = classTableOf(rowsOf(results), {
+          assignedTasks: [id],
+          titles: new Map(),
+          points,
+        }).students;
         expect(row!.total, when).toBe(voidingEdit ? null : points[id]);
         expect(
           row!.remarks.map(({ kind }) => kind),

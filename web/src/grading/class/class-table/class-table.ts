@@ -5,7 +5,7 @@
  */
 import { pointsOf, type Points, type TaskName } from '../../../share/assignment';
 import { isJsonOrZip } from '../../../share/submission-files';
-import { placed, unjudged, type Placed, type Result } from '../../results';
+import { placed, unjudged, type ComparedResult, type Result } from '../../results';
 import {
   counted,
   hasUnansweredPuzzle,
@@ -46,19 +46,19 @@ import {
 } from './reasons';
 import type { ClassList } from '../class-list/class-list';
 import { withExportsJoined, withOthersSetAside } from '../students/set-aside';
-import { studentsOf, type Identified, type Remark } from '../students/students';
+import { studentsOf, type UngradedStudent, type Remark } from '../students/students';
 import { isReceipt } from '../submissions/upload-names';
 import { uploadsOf } from '../submissions/uploads';
 import { isFromUnknownVersion, UNKNOWN_VERSION, withNewerQuestions } from './unknown-versions';
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
 
 /** One graded file, as a row in the list of submissions. */
-export interface Row extends Placed {
+export interface GradedFile extends ComparedResult {
   /** The number that alike submissions share, from 1; 0 if there are none. */
   group: number;
 }
 
-export function rowsOf(results: readonly Result[]): Row[] {
+export function rowsOf(results: readonly Result[]): GradedFile[] {
   const groups = new Map<number, number>();
   const all = placed(results);
   return all.map((result) => {
@@ -77,11 +77,11 @@ export interface Column extends TaskName {
 }
 
 /** One student's work on one task. */
-export interface Cell extends Counted<Row> {
-  files: Row[];
+export interface Cell extends Counted<GradedFile> {
+  files: GradedFile[];
 }
 
-export interface Student extends Identified<Row> {
+export interface Student extends UngradedStudent<GradedFile> {
   /** One for each column; null without a file, unless the teacher has set its points. */
   cells: (Cell | null)[];
   /** Null without a submission, if unjudged work might raise it, or while it waits for the teacher. */
@@ -100,9 +100,9 @@ export interface ClassTable {
   /** The highest possible total. */
   maxPoints: number;
   /** Files without an uploader that name no student or no task. */
-  strays: Row[];
+  strays: GradedFile[];
   /** Every file with its student's marks, in the order in which they were given. */
-  files: Row[];
+  files: GradedFile[];
   /** The marks that wait until the teacher says whose they are. */
   unclearMarks: UnclearMark[];
 }
@@ -110,7 +110,7 @@ export interface ClassTable {
 export interface GradingOptions {
   classList?: ClassList | null | undefined;
   /** The ids of the assignment's tasks; null without an assignment, and then all that were submitted count. */
-  set: readonly string[] | null;
+  assignedTasks: readonly string[] | null;
   /** Titles by id, in the order for tasks that no assignment orders. */
   titles: ReadonlyMap<string, string>;
   /** The assignments that are being graded, as submissions name them. */
@@ -128,12 +128,12 @@ export interface GradingOptions {
   /** Whether all answers from before an edit count as they are. */
   keepsAnswers?: boolean | undefined;
   /** Whether the teacher accepts these files, although some are for another version of the assignment. */
-  acceptsOtherVersion?(files: readonly Row[]): boolean;
+  acceptsOtherVersion?(files: readonly GradedFile[]): boolean;
 }
 
 export const percent = (score: number): string => `${Math.round(score * 100)} %`;
 
-function columnsOf(rows: readonly Row[], { set, titles, points }: GradingOptions): Column[] {
+function columnsOf(rows: readonly GradedFile[], { assignedTasks, titles, points }: GradingOptions): Column[] {
   const submitted = new Set(
     rows
       .map(({ exercise }) => exercise)
@@ -141,19 +141,19 @@ function columnsOf(rows: readonly Row[], { set, titles, points }: GradingOptions
       .sort(),
   );
   const ids = new Set([
-    ...(set ?? []),
+    ...(assignedTasks ?? []),
     ...[...titles.keys()].filter((id) => submitted.has(id)),
     ...submitted,
   ]);
   // Outside an assignment, a teacher's questions are worth the points that she gave them.
   const ownPoints = (id: string): number | undefined => {
-    const items = set === null && rows.find((row) => row.exercise === id && row.items)?.items;
+    const items = assignedTasks === null && rows.find((row) => row.exercise === id && row.items)?.items;
     return items ? rounded(pointsOfItems(items)) : undefined;
   };
   const all = [...ids].map((id) => ({
     id,
     title: titles.get(id) ?? id,
-    counts: set?.includes(id) ?? titles.has(id),
+    counts: assignedTasks?.includes(id) ?? titles.has(id),
     points: pointsOf(points, id, ownPoints(id)),
   }));
   const isShared = ({ id, title }: Column): boolean =>
@@ -172,7 +172,7 @@ export function skippedFile(path: string, submitters: SubmittersByFolder): Resul
 }
 
 /** The skipped files of accounts that uploaded nothing else. A student who sent only a PDF must still be listed. */
-function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Row[] {
+function otherUploads(rows: readonly GradedFile[], skipped: readonly Result[] = []): GradedFile[] {
   if (skipped.length === 0) return [];
   const known = new Set(rows.flatMap(({ uploaders }) => uploaders.map(({ key }) => key)));
   const platforms = new Set(rows.map(({ uploaders }) => uploaders[0]?.platform));
@@ -183,7 +183,7 @@ function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Ro
     );
 }
 
-export function classTableOf(rows: readonly Row[], gradingOptions: GradingOptions): ClassTable {
+export function classTableOf(rows: readonly GradedFile[], gradingOptions: GradingOptions): ClassTable {
   const { assignments, classList = null, marks = NO_MARKS } = gradingOptions;
   const all = withExportsJoined(rows, assignments);
   const uploads = uploadsOf([...all, ...otherUploads(rows, gradingOptions.skipped)]);
@@ -192,9 +192,9 @@ export function classTableOf(rows: readonly Row[], gradingOptions: GradingOption
   const { byStudent, unclear } = ownersOf(marks, theClass, gradingOptions.startedAt);
 
   // The members of a team share their files, which are marked once.
-  const marked = new Map<Placed, Row>();
+  const marked = new Map<ComparedResult, GradedFile>();
   const uploadOf = indexBy(uploads, ({ files }) => files);
-  function markedFile(file: Row, own: Marks): Row {
+  function markedFile(file: GradedFile, own: Marks): GradedFile {
     if (!marked.has(file)) {
       const upload = uploadOf.get(file)?.[0]!.keys[0];
       const decided = withMarks({ ...withNewerQuestions(file, assignments), upload }, own, marks);
@@ -233,7 +233,7 @@ export function classTableOf(rows: readonly Row[], gradingOptions: GradingOption
 const NO_MARKS: Marks = new Map();
 
 /** Grades the answers from before the teacher's edit by her current answer key. */
-function withAnswersKept(row: Row): Row {
+function withAnswersKept(row: GradedFile): GradedFile {
   if (!row.items?.some(canBeKept)) return row;
 
   const items = row.items.map((item) => (canBeKept(item) ? withDecidedShare({ ...item, kept: true }) : item));
@@ -254,7 +254,7 @@ function withoutOtherAssignments(table: ClassTable, graded: readonly AssignmentN
   return { ...table, columns: shown(table.columns), students };
 }
 
-const uploadOrderOf = ({ uploaders }: Row): number | undefined => uploaders[0]?.order;
+const uploadOrderOf = ({ uploaders }: GradedFile): number | undefined => uploaders[0]?.order;
 
 /** Whether counting the latest upload would settle any of this student's conflicts. */
 export const hasOrderedConflict = ({ cells }: Student): boolean =>
@@ -264,7 +264,7 @@ export const hasOrderedConflict = ({ cells }: Student): boolean =>
 export const hasWorseAnswerCounted = ({ cells }: Student): boolean =>
   cells.some((cell) => cell?.hasConflict && cell.rule !== 'latest');
 
-function countsLatestOf(files: readonly Row[], { countsLatest, latestIn }: GradingOptions): boolean {
+function countsLatestOf(files: readonly GradedFile[], { countsLatest, latestIn }: GradingOptions): boolean {
   if (countsLatest) return true;
 
   // An autograder may have shown each result at once, so that a student could try every answer.
@@ -273,7 +273,10 @@ function countsLatestOf(files: readonly Row[], { countsLatest, latestIn }: Gradi
 }
 
 /** Stands for a task that a student has not answered, so that it can have an override. Null without any upload. */
-export function missingResult({ key, files }: Identified<Row>, exercise: string): Row | null {
+export function missingResult(
+  { key, files }: UngradedStudent<GradedFile>,
+  exercise: string,
+): GradedFile | null {
   const named = files.find(({ studentName }) => studentName !== '');
   if (!named) return null;
 
@@ -312,7 +315,7 @@ export function missingWithPoints({ students, columns }: ClassTable): Result[] {
 }
 
 /** Without what only the class table needs. */
-export function resultIn(row: Row): Result {
+export function resultIn(row: GradedFile): Result {
   const {
     uploaders: _uploaders,
     upload: _upload,
@@ -326,7 +329,11 @@ export function resultIn(row: Row): Result {
 }
 
 /** A stand-in result with the teacher's points for a task that the student did not submit, if she gave any. */
-function excusedResult(student: Identified<Row>, exercise: string, own: Marks): Row[] | undefined {
+function excusedResult(
+  student: UngradedStudent<GradedFile>,
+  exercise: string,
+  own: Marks,
+): GradedFile[] | undefined {
   const missing = own.size > 0 && missingResult(student, exercise);
   if (!missing) return undefined;
 
@@ -340,7 +347,7 @@ function excusedResult(student: Identified<Row>, exercise: string, own: Marks): 
 
 /** Adds the cells, total and remarks. `own` has the student's marks, and `doubts` those that may be hers. */
 function gradeStudent(
-  student: Identified<Row>,
+  student: UngradedStudent<GradedFile>,
   own: Marks,
   doubts: readonly UnclearMark[],
   columns: readonly Column[],
@@ -359,7 +366,8 @@ function gradeStudent(
     const cell = cells[nth];
     if (counts && !cell) missing.push(title);
     // Without an assignment, an unknown task says nothing about versions.
-    if (cell && (counts || gradingOptions.set)) answered.push({ ...cell, title, points, isAssigned: counts });
+    if (cell && (counts || gradingOptions.assignedTasks))
+      answered.push({ ...cell, title, points, isAssigned: counts });
   }
   const assigned = answered.filter(({ isAssigned }) => isAssigned);
   const earned = rounded(assigned.reduce((sum, { result, points }) => sum + pointsEarned(result, points), 0));
@@ -447,11 +455,11 @@ function gradeStudent(
 }
 
 /** Whether a later upload would count instead of these. */
-const canBeReplaced = (files: readonly Row[], gradingOptions: GradingOptions): boolean =>
+const canBeReplaced = (files: readonly GradedFile[], gradingOptions: GradingOptions): boolean =>
   gradingOptions.countsLatest === true ||
   (countsLatestOf(files, gradingOptions) && files.every((file) => uploadOrderOf(file) !== undefined));
 
-const hasUnansweredQuestion = ({ items = [] }: Row): boolean =>
+const hasUnansweredQuestion = ({ items = [] }: GradedFile): boolean =>
   items.some(({ answer, share }) => answer === '' && share !== 1);
 
 const isUnmarkedText = (item: Item): boolean => hasText(item) && item.share === undefined;
@@ -470,7 +478,7 @@ function numberRemarks(tasks: readonly Answered[]): Remark[] {
   });
 }
 
-function lateRemarks({ files, entry }: Identified<Row>): Remark[] {
+function lateRemarks({ files, entry }: UngradedStudent<GradedFile>): Remark[] {
   const late = files.flatMap(({ uploaders }) => uploaders).find(({ isLate }) => isLate);
   if (!late && !entry?.isLate) return [];
 
@@ -479,12 +487,12 @@ function lateRemarks({ files, entry }: Identified<Row>): Remark[] {
 }
 
 /** Points out answers that a late upload changed, because the student may have learned them after the deadline. */
-function lateChangeRemarks(task: Cell & Answered, student: Identified<Row>): Remark[] {
+function lateChangeRemarks(task: Cell & Answered, student: UngradedStudent<GradedFile>): Remark[] {
   if (task.files.length < 2) return [];
 
   // A gradebook only says that the student was late, which is about her last upload.
   const last = student.files.reduce((highest, file) => Math.max(highest, uploadOrderOf(file) ?? 0), 0);
-  const isLate = (file: Row): boolean =>
+  const isLate = (file: GradedFile): boolean =>
     file.uploaders.some((one) => one.isLate) ||
     (student.entry?.isLate === true && uploadOrderOf(file) === last);
 

@@ -4,7 +4,7 @@
  * accepts from everybody, or whose work an upload is (a match). A `digest` is a hash of the marked answer.
  */
 import { isDerived } from '../../../share/assignment-id';
-import type { Placed, Result } from '../../results';
+import type { ComparedResult, Result } from '../../results';
 import { MAX_ID_LENGTH, type MatchDecision } from '../students/hand-matches';
 import { hasKey, hasText, withDecidedShare, withItems, type Item } from './items';
 import { keyOfName } from '../names/names';
@@ -81,7 +81,7 @@ export type OwnMark = Exclude<Mark, { kind: 'match' | 'accepted' }>;
 /** By `keyOfMark`. */
 export type Marks = ReadonlyMap<string, Mark>;
 
-export type Markable = Result & Partial<Pick<Placed, 'uploaders'>>;
+export type Markable = Result & Partial<Pick<ComparedResult, 'uploaders'>>;
 
 /** Whether a mark on this answer overrules the grader for one student. */
 export function isOverride<Id extends MarkId>(id: Id): id is Extract<Id, ItemId | TaskId> {

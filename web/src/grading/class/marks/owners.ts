@@ -4,15 +4,15 @@
  * browser). If that upload is no longer among the files, the other evidence decides, or else the teacher is asked.
  */
 import { readyHomeworkNamed } from '../../ready-homework';
-import type { Placed } from '../../results';
+import type { ComparedResult } from '../../results';
 import { indexBy, lookUp } from '../names/index-by';
 import { answerId, assignmentOf, keyOfAnswer, taskId, type Mark, type Marks, type OwnMark } from './marks';
 import { keyOfName } from '../names/names';
 import { sharedWorkOf } from '../students/other-names';
-import type { Class, Identified } from '../students/students';
+import type { Class, UngradedStudent } from '../students/students';
 import { profileOf, withoutPath } from '../submissions/uploads';
 
-type Student = Identified<Placed>;
+type Student = UngradedStudent<ComparedResult>;
 
 export interface UnclearMark {
   mark: OwnMark;
@@ -29,7 +29,7 @@ export interface MarkOwners {
 }
 
 /** The date of the first answer in a file's submission. Undefined without dates, or if this mark's age does not matter. */
-export type StartedAt = (file: Placed, mark: Mark) => number | undefined;
+export type StartedAt = (file: ComparedResult, mark: Mark) => number | undefined;
 
 /** About one semester. */
 const MAX_AGE_MS = 120 * 24 * 60 * 60 * 1000;
@@ -40,7 +40,7 @@ const uploadKeysOf = (student: Student): string[] => uploadsOf(student).flatMap(
 
 const keyOfAuthor = (assignment: string, name: string): string => `${assignment} ${keyOfName(name)}`;
 
-export function ownersOf(marks: Marks, theClass: Class<Placed>, startedAt?: StartedAt): MarkOwners {
+export function ownersOf(marks: Marks, theClass: Class<ComparedResult>, startedAt?: StartedAt): MarkOwners {
   const own = [...marks.values()].filter((mark) => mark.kind !== 'match' && mark.kind !== 'accepted');
   const byStudent = new Map(theClass.students.map((one) => [one, new Map<string, Mark>()]));
   if (own.length === 0) return { byStudent, unclear: [] };
@@ -100,7 +100,7 @@ interface Owners {
 /** Returns a function that finds a mark's owners. `byKey` lists the students by the keys of their uploads. */
 function ownerFinder(
   marks: readonly OwnMark[],
-  { students, personOf, hasListedNamesake }: Class<Placed>,
+  { students, personOf, hasListedNamesake }: Class<ComparedResult>,
   byKey: ReadonlyMap<string, Student[]>,
   startedAt?: StartedAt,
 ) {

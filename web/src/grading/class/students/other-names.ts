@@ -3,7 +3,7 @@
  * with his classmate Ann's name, his total stays blank until the teacher confirms it. A name that is no classmate's
  * only gets the remark, and a teammate's name is fine.
  */
-import type { Placed } from '../../results';
+import type { ComparedResult } from '../../results';
 import { indexBy, lookUp } from '../names/index-by';
 import {
   fitsName,
@@ -21,14 +21,14 @@ import {
 } from '../names/names';
 import type { PlatformName } from '../submissions/platforms';
 import { schoolIdsOf } from '../class-list/class-list';
-import type { Identified } from './students';
+import type { UngradedStudent } from './students';
 import type { Submitter } from './submitters';
 import { areTeammates, standsForTeam } from './teams';
 
-type Student = Identified<Placed>;
+type Student = UngradedStudent<ComparedResult>;
 
 /** Keys that teammates share: their files, and the attachment that Canvas copies to each member of a team. */
-export function sharedWorkOf(files: readonly Placed[]): (Placed | string)[] {
+export function sharedWorkOf(files: readonly ComparedResult[]): (ComparedResult | string)[] {
   const onCanvas = files
     .flatMap(({ uploaders }) => uploaders)
     .filter(({ platform }) => platform === 'Canvas');

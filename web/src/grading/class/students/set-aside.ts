@@ -5,16 +5,16 @@
  */
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
 import { parentOf } from '../../../share/submission-files';
-import type { Placed, Result } from '../../results';
+import type { ComparedResult, Result } from '../../results';
 import { indexBy } from '../names/index-by';
 import { PLATFORMS } from '../submissions/platforms';
-import type { Identified, Remark } from './students';
+import type { UngradedStudent, Remark } from './students';
 
 /**
  * Moodle and Blackboard give a student a new uploader key in each export, so she would get two rows. This gives her
  * files from the other export the uploader that she has in the graded one.
  */
-export function withExportsJoined<File extends Placed>(
+export function withExportsJoined<File extends ComparedResult>(
   all: readonly File[],
   graded: readonly AssignmentName[] = [],
 ): readonly File[] {
@@ -43,23 +43,23 @@ export function withExportsJoined<File extends Placed>(
 }
 
 /** The name or ID that stays the same in all of a platform's exports. Undefined if the platform needs none. */
-function personOf({ uploaders: [uploader] }: Placed): string | undefined {
+function personOf({ uploaders: [uploader] }: ComparedResult): string | undefined {
   const field = uploader && PLATFORMS[uploader.platform].acrossExports;
   return field && uploader[field] ? `${uploader.platform} ${uploader[field]}` : undefined;
 }
 
 /** Whether two uploads with one name have different IDs in the same export, and so are from two students. */
-function areNamesakes(one: Placed, other: Placed): boolean {
-  const idOf = ({ uploaders }: Placed): string => uploaders[0]!.id;
-  const exportOf = (upload: Placed): string => parentOf(upload.file.split(`_${idOf(upload)}_`)[0]!);
+function areNamesakes(one: ComparedResult, other: ComparedResult): boolean {
+  const idOf = ({ uploaders }: ComparedResult): string => uploaders[0]!.id;
+  const exportOf = (upload: ComparedResult): string => parentOf(upload.file.split(`_${idOf(upload)}_`)[0]!);
   return idOf(one) !== idOf(other) && exportOf(one) === exportOf(other);
 }
 
 /** Removes the student's files for other assignments, and adds a remark for each of those assignments. */
 export function withOthersSetAside<File extends Result>(
-  student: Identified<File>,
+  student: UngradedStudent<File>,
   graded: readonly AssignmentName[] = [],
-): Identified<File> {
+): UngradedStudent<File> {
   const others = student.files.filter((file) => isForOtherAssignment(file, graded));
   const own = student.files.filter((file) => file.exercise !== '' && !others.includes(file));
 

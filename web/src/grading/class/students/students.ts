@@ -5,7 +5,7 @@
  * from one person. A student is a row of the class list with its submitters, or a submitter who has no row.
  */
 import type { AssignmentName } from '../../../share/assignment-id';
-import type { Placed } from '../../results';
+import type { ComparedResult } from '../../results';
 import { Claims } from './claims';
 import { segmentsOf } from '../submissions/gradescope-metadata';
 import { chosenRows, matchesByUpload, personIn, type MatchMark } from './hand-matches';
@@ -51,7 +51,7 @@ export const needsAcceptance = (kind: Remark['kind']): boolean =>
   kind === 'other assignment' || kind === 'other version' || kind === 'unknown version';
 
 /** A student and her files, before they are graded. */
-export interface Identified<File> {
+export interface UngradedStudent<File> {
   key: string;
   name: string;
   /** The name. If a classmate has it too, an ID or the name of an upload follows. */
@@ -77,7 +77,7 @@ export interface Identified<File> {
 }
 
 /** Collects the submissions' names, IDs and platforms, which help to find the class list's student columns. */
-export function cluesOf(files: readonly Placed[], title: string): Clues {
+export function cluesOf(files: readonly ComparedResult[], title: string): Clues {
   const byAccount = indexBy(files, ({ uploaders }) => uploaders.map(({ key }) => key));
   const accounts = Array.from(byAccount, ([key, own]) => ({
     uploader: own[0]!.uploaders.find((one) => one.key === key)!,
@@ -95,7 +95,7 @@ const CANVAS_TEAMS =
   'Canvas names only one member of each team. On import it gives the others the same grade, unless you grade them individually. To fill in every row here, add a “Group” column.';
 
 export interface Class<File> {
-  students: Identified<File>[];
+  students: UngradedStudent<File>[];
   /** The person to whom the teacher matched the upload with this key, as in `personIn`. The upload may be absent. */
   personOf(key: string | undefined): string | undefined;
   /** Whether two students on the class list might type this. */
@@ -113,7 +113,7 @@ export interface Class<File> {
  *
  * Otherwise, uploads with one name wait for the teacher. A team's upload belongs to every member.
  */
-export function studentsOf<File extends Placed>(
+export function studentsOf<File extends ComparedResult>(
   uploads: readonly Upload<File>[],
   classList: ClassList | null,
   matchMarks: readonly MatchMark[],
@@ -150,7 +150,7 @@ export function studentsOf<File extends Placed>(
 }
 
 /** Sets `mayBePart` for work without a row, if other work has the same typed name. Both may be one student's. */
-function notePartialWork(students: readonly Identified<Placed>[]): void {
+function notePartialWork(students: readonly UngradedStudent<ComparedResult>[]): void {
   const byTyped = indexBy(students, (student) => typedBy(student).map(keyOfName));
 
   for (const student of students.filter(({ entry, matchedByHand }) => !entry && matchedByHand.length === 0)) {
@@ -160,8 +160,8 @@ function notePartialWork(students: readonly Identified<Placed>[]): void {
 }
 
 /** Labels students with the same name, as in "Ann Lee (123)". It adds the ID or file name, or else the whole path. */
-function addLabels(students: readonly Identified<Placed>[]): void {
-  const pathOf = ({ entry, submitters }: Identified<Placed>): string =>
+function addLabels(students: readonly UngradedStudent<ComparedResult>[]): void {
+  const pathOf = ({ entry, submitters }: UngradedStudent<ComparedResult>): string =>
     entry ? `row ${entry.row + 1}` : submitters[0]!.path;
 
   for (const same of indexBy(students, ({ name }) => [keyOfName(name)]).values()) {
@@ -174,12 +174,12 @@ function addLabels(students: readonly Identified<Placed>[]): void {
 }
 
 /** A student for each row of the class list. `hasWorkLeft` says whether some submitter has no row. */
-function studentsOn<File extends Placed>(
+function studentsOn<File extends ComparedResult>(
   entries: readonly ListEntry[],
   submitters: readonly Submitter<File>[],
   matches: ReadonlyMap<string, Match>,
   hasWorkLeft: boolean,
-): Identified<File>[] {
+): UngradedStudent<File>[] {
   const byEntry = indexBy(submitters, ({ key }) => matches.get(key)?.entries ?? []);
   const byCandidate = indexBy(
     submitters,
@@ -235,11 +235,11 @@ const SAME_NAME =
   'Other uploads have this name too. The total stays blank until you say whether they are one student’s.';
 
 /** `match` is undefined without a class list. */
-function withoutRow<File extends Placed>(
+function withoutRow<File extends ComparedResult>(
   submitter: Submitter<File>,
   match: Match | undefined,
   isDecided: boolean,
-): Identified<File> {
+): UngradedStudent<File> {
   const remarks: Remark[] = [];
   if (match && isDecided)
     remarks.push({ kind: 'your decision', text: 'You gave this work to nobody on the class list.' });
@@ -279,14 +279,15 @@ function notOnList(submitter: Submitter, { candidates, caution }: Match): Remark
   };
 }
 
-const typedBy = ({ submitters }: Identified<Placed>): string[] => submitters.flatMap(({ typed }) => typed);
+const typedBy = ({ submitters }: UngradedStudent<ComparedResult>): string[] =>
+  submitters.flatMap(({ typed }) => typed);
 
 /** A word that more students share says nothing, and comparing them all would take quadratic time. */
 const MAX_NAMESAKES = 20;
 
 /** "Ann" and "Ann Lee 123" keep their own rows, but may be one student. */
-function noteSimilarNames(students: readonly Identified<Placed>[]): void {
-  const wordsIn = (student: Identified<Placed>): string[] =>
+function noteSimilarNames(students: readonly UngradedStudent<ComparedResult>[]): void {
+  const wordsIn = (student: UngradedStudent<ComparedResult>): string[] =>
     [student.name, ...typedBy(student)].flatMap(wordsOf);
   const byWord = indexBy(students, wordsIn);
   for (const student of students) {

@@ -7,7 +7,7 @@
  */
 import { isZipName } from '../../../files/decoded';
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
-import type { Placed } from '../../results';
+import type { ComparedResult } from '../../results';
 import { personIn, type MatchMark } from './hand-matches';
 import { indexBy } from '../names/index-by';
 import { fitsName, idsIn, keyOfName, withoutIds } from '../names/names';
@@ -24,7 +24,7 @@ import {
   type Upload,
 } from '../submissions/uploads';
 
-export interface Submitter<File extends Placed = Placed> {
+export interface Submitter<File extends ComparedResult = ComparedResult> {
   key: string;
   uploads: Upload<File>[];
   /** The account on a learning platform, if the files came in its download. */
@@ -63,7 +63,7 @@ export function areTwoAccounts(one: Upload | Submitter, other: Upload | Submitte
 }
 
 /** `matches` has the teacher's decisions. `index` searches the class list, and is undefined without one. */
-export function submittersOf<File extends Placed>(
+export function submittersOf<File extends ComparedResult>(
   uploads: readonly Upload<File>[],
   matches: ReadonlyMap<Upload, MatchMark>,
   index: ListIndex | undefined,
@@ -120,7 +120,7 @@ function groupsOf<One>(all: readonly One[], keyOf: (one: One) => unknown): One[]
   return [...indexBy(all, (one) => [keyOf(one)]).values()];
 }
 
-const filesOf = (uploads: readonly Upload[]): Placed[] => uploads.flatMap(({ files }) => files);
+const filesOf = (uploads: readonly Upload[]): ComparedResult[] => uploads.flatMap(({ files }) => files);
 
 /** An ID has at least three digits in a row, or is an email address. The 5 in "Ann week 5" is no ID. */
 const TYPED_ID = /\d{3}|@/;
@@ -163,7 +163,8 @@ function byProfile<One extends Upload>(uploads: readonly One[]): One[][] {
 
 /** Keeps uploads with one name together, unless this assignment's profiles or answers suggest several students. */
 function byProfileOrAnswers<One extends Upload>(uploads: One[], graded: readonly AssignmentName[]): One[][] {
-  const isGraded = (file: Placed): boolean => graded.length === 0 || !isForOtherAssignment(file, graded);
+  const isGraded = (file: ComparedResult): boolean =>
+    graded.length === 0 || !isForOtherAssignment(file, graded);
   const answers = currentAnswersIn(filesOf(uploads)).filter(isGraded);
 
   const profiles = new Set(answers.map(({ profile }) => profile));
@@ -173,21 +174,22 @@ function byProfileOrAnswers<One extends Upload>(uploads: One[], graded: readonly
 }
 
 /** True if two answers to one question differ, or if no zip has all the tasks that the zips have together. */
-export function mayBeFromTwoStudents(answers: readonly Placed[]): boolean {
+export function mayBeFromTwoStudents(answers: readonly ComparedResult[]): boolean {
   return groupsOf(answers, ({ made_for }) => made_for?.identity).some((files) => {
     const byTask = groupsOf(files, ({ exercise }) => exercise);
     if (byTask.some(haveDifferentAnswers)) return true;
 
     // A student's zip has all of her answers so far, so her last one has every task of her earlier ones.
     const zipped = files.filter((file) => file.made_for && isZipName(folderOf(file)));
-    const countTasks = (some: readonly Placed[]): number => new Set(some.map((one) => one.exercise)).size;
+    const countTasks = (some: readonly ComparedResult[]): number =>
+      new Set(some.map((one) => one.exercise)).size;
     const zips = groupsOf(zipped, folderOf);
     return zips.length > 1 && zips.every((zip) => countTasks(zip) < countTasks(zipped));
   });
 }
 
 /** Whether these files for one task answer any question differently. Unanswered questions are ignored. */
-function haveDifferentAnswers(files: readonly Placed[]): boolean {
+function haveDifferentAnswers(files: readonly ComparedResult[]): boolean {
   // Each element is a pair of a question and its answer.
   const given = files.flatMap(({ items, part_scores, kind, digest, sequence, score }): unknown[][] => {
     if (items) {

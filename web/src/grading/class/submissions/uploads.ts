@@ -6,13 +6,13 @@
  */
 import { isZipName } from '../../../files/decoded';
 import { digest } from '../../../share/digest';
-import type { Placed } from '../../results';
+import type { ComparedResult } from '../../results';
 import { segmentsOf } from './gradescope-metadata';
 import { indexBy } from '../names/index-by';
 import { fitsPerson, keyOfName, lettersOf, tidy, wordsOf } from '../names/names';
 import type { Uploader } from './uploaders';
 
-export interface Upload<File extends Placed = Placed> {
+export interface Upload<File extends ComparedResult = ComparedResult> {
   /** A new mark or match uses the first key. Stored ones may use any of them. */
   keys: string[];
   uploader: Uploader | undefined;
@@ -30,7 +30,7 @@ export interface Upload<File extends Placed = Placed> {
 }
 
 /** The names that students typed into these files, with one spelling for each. */
-export function typedIn(files: readonly Placed[]): string[] {
+export function typedIn(files: readonly ComparedResult[]): string[] {
   const names = files.map(({ studentName }) => tidy(studentName)).filter((name) => name !== '');
   const spellings = indexBy(names.sort(), (name) => [keyOfName(name)]);
   return Array.from(spellings.values(), ([first]) => first!);
@@ -41,16 +41,16 @@ export function profileOf({
   profile,
   studentName,
   uploaders,
-}: Pick<Placed, 'profile' | 'studentName' | 'uploaders'>): string | undefined {
+}: Pick<ComparedResult, 'profile' | 'studentName' | 'uploaders'>): string | undefined {
   const isOwn = uploaders.length === 0 || uploaders.some((uploader) => fitsPerson(studentName, uploader));
   return isOwn ? profile : undefined;
 }
 
 /** Leaves out damaged files, and answers that no longer count because the teacher has edited their task. */
-export const currentAnswersIn = <File extends Placed>(files: readonly File[]): File[] =>
+export const currentAnswersIn = <File extends ComparedResult>(files: readonly File[]): File[] =>
   files.filter(({ file, exercise }) => exercise !== '' && !file.endsWith('.earlier.json'));
 
-export function repeatsTask(files: readonly Placed[]): boolean {
+export function repeatsTask(files: readonly ComparedResult[]): boolean {
   const answers = currentAnswersIn(files);
   return new Set(answers.map(({ exercise }) => exercise)).size < answers.length;
 }
@@ -58,7 +58,7 @@ export function repeatsTask(files: readonly Placed[]): boolean {
 const foldersOf = (path: string): string[] => segmentsOf(path).slice(0, -1);
 
 /** The folder or zip that directly holds a file. */
-export const folderOf = ({ file }: Placed): string => foldersOf(file).join('/');
+export const folderOf = ({ file }: ComparedResult): string => foldersOf(file).join('/');
 
 /** For "a/b/c.json", returns "a" and "a/b". */
 function pathsAround(file: string): string[] {
@@ -66,7 +66,7 @@ function pathsAround(file: string): string[] {
   return folders.map((_, last) => folders.slice(0, last + 1).join('/'));
 }
 
-function countSharedFolders(files: readonly Placed[]): number {
+function countSharedFolders(files: readonly ComparedResult[]): number {
   const paths = files.map(({ file }) => foldersOf(file));
   const first = paths[0] ?? [];
   const differs = first.findIndex((folder, nth) => paths.some((path) => path[nth] !== folder));
@@ -74,7 +74,7 @@ function countSharedFolders(files: readonly Placed[]): number {
 }
 
 /** The same files give the same uploads, in whatever order they were dropped. */
-export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<File>[] {
+export function uploadsOf<File extends ComparedResult>(all: readonly File[]): Upload<File>[] {
   const isNamed = ({ exercise, studentName }: File): boolean => exercise !== '' && tidy(studentName) !== '';
   const known = all.filter((file) => file.uploaders.length > 0 || isNamed(file));
   const depth = countSharedFolders(known);
@@ -84,7 +84,7 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
     [...byFolder].flatMap(([folder, files]) => (typedIn(files).length === 1 ? [folder] : [])),
   );
 
-  const ownFolderOf = ({ file }: Placed): string | undefined =>
+  const ownFolderOf = ({ file }: ComparedResult): string | undefined =>
     pathsAround(file)
       .slice(depth)
       .find((folder) => !isZipName(folder) && withOneName.has(folder));
@@ -126,7 +126,7 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
   );
 
   // A profile shows who sent a file, except in a student's own folder. There, the file may be a copy of a classmate's.
-  const showsSender = (file: Placed): boolean =>
+  const showsSender = (file: ComparedResult): boolean =>
     file.profile !== undefined && ownFolderOf(file) === undefined;
 
   // A mark may name a whole batch, if it was given before the classmates' files arrived.
@@ -158,9 +158,9 @@ function withoutTypedName(folder: string, typed: string): string | undefined {
  * path's start differs between the page and the command line. If one student sent the same zip twice, both copies also
  * keep the keys that they would have alone.
  */
-function keysOfWork<Files extends readonly Placed[]>(
+function keysOfWork<Files extends readonly ComparedResult[]>(
   all: readonly Files[],
-  showsSender: (file: Placed) => boolean,
+  showsSender: (file: ComparedResult) => boolean,
 ): Map<Files, string[]> {
   const byAnswers = indexBy(all, (files) => {
     const { studentName, profile } = files[0]!;
@@ -205,7 +205,10 @@ function addPaths(uploads: readonly Upload[]): void {
 }
 
 /** A damaged file has no name in it. It belongs to the student who made everything else in its zip. */
-function addDamagedFiles<File extends Placed>(uploads: readonly Upload<File>[], all: readonly File[]): void {
+function addDamagedFiles<File extends ComparedResult>(
+  uploads: readonly Upload<File>[],
+  all: readonly File[],
+): void {
   const owners = indexBy(uploads, ({ files }) => files);
   const byZip = indexBy(all, ({ file }) => /^.*\.zip(?=\/)/is.exec(file) ?? []);
 

@@ -80,7 +80,7 @@ async function removeAndAddAgain(): Promise<void> {
 }
 
 const drop = (file: File) =>
-  submissions.take({ files: [{ name: file.name, file }], skipped: [], unread: [] });
+  submissions.addDroppedFiles({ files: [{ name: file.name, file }], skipped: [], unread: [] });
 
 let saved: File;
 

@@ -69,7 +69,7 @@ test.each([
   ['Lateness (H:M:S)', '00:10:00', '00:00:00'],
 ])('the class table shows the late mark in a gradebook’s column %s', (heading, late, onTime) => {
   const classList = readClassList(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as ClassList;
-  const { students } = classTableOf([], { set: [], titles: new Map(), classList: classList });
+  const { students } = classTableOf([], { assignedTasks: [], titles: new Map(), classList: classList });
   expect(students.map(({ remarks }) => remarks.some(({ kind }) => kind === 'late'))).toEqual([true, false]);
 });
 
@@ -91,7 +91,7 @@ test.each<[string, AssignmentName | undefined, number | null, string[]]>([
     reason: '',
     ...(made_for && { made_for }),
   };
-  const gradingOptions = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
+  const gradingOptions = { assignedTasks: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
   const [student] = classTableOf(rowsOf([{ ...result, verdict: 'solved' }]), gradingOptions).students;
   expect([student!.total, student!.remarks.map(({ kind }) => kind)]).toEqual([total, kinds]);
 });
@@ -121,7 +121,7 @@ test.each<[string, Result[], number | null, string[]]>([
   ],
   ['fills a gap in this submission', [answer('6.zip/b.json', 'b', NEXT_WEEK)], null, ['other assignment']],
 ])('work for next week that %s', (_, others, total, kinds) => {
-  const gradingOptions = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
+  const gradingOptions = { assignedTasks: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
   const { students, columns, strays } = classTableOf(
     rowsOf([answer('6.zip/a.json', 'a'), ...others]),
     gradingOptions,
@@ -140,7 +140,7 @@ const inBlackboard = (week: number): string =>
 function classTableOfTwoWeeks(own: string, other: string, classList?: ClassList) {
   const rows = rowsOf([answer(own, 'a'), answer(other, 'c', NEXT_WEEK)]);
   return classTableOf(rows, {
-    set: GRADED.tasks,
+    assignedTasks: GRADED.tasks,
     titles: new Map(),
     assignments: [GRADED],
     classList: classList,
@@ -172,5 +172,5 @@ test.each<[Result, number | null]>([
   const stray = answer('stray.json', 'a', { verdict: 'wrong-seed', score: 0 });
   const titles = new Map(GRADED.tasks.map((id) => [id, id]));
   const files = [stray, other].map((file) => ({ ...file, profile: 'dana' }));
-  expect(classTableOf(rowsOf(files), { set: null, titles }).students).toMatchObject([{ total }]);
+  expect(classTableOf(rowsOf(files), { assignedTasks: null, titles }).students).toMatchObject([{ total }]);
 });

@@ -76,7 +76,7 @@ test('in another browser, a new salt is refused until the old one is known', asy
   await teacher.assignmentFromForm();
   teacher.formSalt.value = 'new';
   expect(keysIn(await teacher.assignmentFromForm(), 'new')).toEqual(KEYS);
-  expect(keysIn(teacher.tasksSetUp([]), 'new'), 'the page grades from the form').toEqual(KEYS);
+  expect(keysIn(teacher.tasksInForm([]), 'new'), 'the page grades from the form').toEqual(KEYS);
 });
 
 test('a shared assignment gets a salt only if the teacher agrees', async () => {

@@ -18,7 +18,7 @@ const resultOf = (upload: string): Result => ({
 
 function pathsFor(uploads: string[], classList: ClassList | null = null): string[] {
   const { students } = classTableOf(rowsOf(uploads.map(resultOf)), {
-    set: ['task'],
+    assignedTasks: ['task'],
     titles: new Map(),
     classList: classList,
   });
@@ -81,7 +81,7 @@ test('on Canvas, a team gets a page for each member', () => {
 test('on Canvas, a typed text is an upload that cannot be graded, and takes no feedback', () => {
   const rows = rowsOf([resultOf('leeann_77_9044_a.json')]);
   const skipped = [skippedFile('download.zip/ngbo_LATE_78_text.html', new Map())];
-  const { students } = classTableOf(rows, { set: ['task'], titles: new Map(), skipped });
+  const { students } = classTableOf(rows, { assignedTasks: ['task'], titles: new Map(), skipped });
 
   expect(students[1]).toMatchObject({
     id: '78',

@@ -36,7 +36,7 @@ const markFor = (result: Result, share: number | null, at = 1): Mark & AnswerId 
 function classTableWith(results: Result[], ...marks: Mark[]) {
   const rows = rowsOf(results.map((result, nth) => ({ ...result, file: `${nth}.json`, profile: 'ana' })));
   const titles = new Map([['straggler', 'The straggler']]);
-  return classTableOf(rows, { set: null, titles, marks: latestMarks(marks) });
+  return classTableOf(rows, { assignedTasks: null, titles, marks: latestMarks(marks) });
 }
 
 const total = (results: Result[], ...marks: Mark[]) => classTableWith(results, ...marks).students[0]!.total;

@@ -71,7 +71,7 @@ const submission = (of: string, studentName = 'ada'): string => {
 const dropped = (files: Record<string, string>): Dropped[] =>
   Object.entries(files).map(([name, text]) => ({ name, file: new File([text], name) }));
 const take = (files: Record<string, string>): Promise<void> =>
-  submissions.take({ files: dropped(files), skipped: [], unread: [] });
+  submissions.addDroppedFiles({ files: dropped(files), skipped: [], unread: [] });
 const verdicts = (): string[] => graded.results.value.map(({ file, verdict }) => `${file}: ${verdict}`);
 
 describe('submissions are judged', () => {
@@ -106,7 +106,7 @@ describe('submissions are judged', () => {
       expect(verdicts()).toEqual(['tuned.json: unjudged', 'acted.json: solved']);
     }
     submissions.typeSalt('between us');
-    await submissions.judge();
+    await submissions.gradeAll();
     expect(submissions.wrongSalt.value).toBeNull();
     expect(verdicts()).toEqual(['tuned.json: solved', 'acted.json: solved']);
   });
@@ -138,7 +138,7 @@ describe('submissions are judged', () => {
     expect(verdicts()).toEqual(['predicted.json: unjudged']);
     expect(submissions.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
     submissions.typeSalt('');
-    await submissions.judge();
+    await submissions.gradeAll();
     expect(verdicts()).toEqual(['predicted.json: unsolved']);
     expect([submissions.wrongSalt.value, submissions.lacksSalt.value]).toEqual([null, false]);
   });
@@ -179,9 +179,9 @@ describe('submissions are judged', () => {
       'cut.zip': 'PK',
     };
     const files = Object.entries(zips).map(([name, bytes]) => ({ name, file: new File([bytes], name) }));
-    await submissions.take({ files, skipped: [], unread: [] });
+    await submissions.addDroppedFiles({ files, skipped: [], unread: [] });
     expect(verdicts()).toEqual(['export.zip/submission_7/a.json: solved', 'cut.zip: unreadable']);
-    expect(submissions.wrong.value).toEqual([
+    expect(submissions.dropErrors.value).toEqual([
       expect.stringMatching(/^export.zip\/easy.json is not a submission/),
     ]);
   });
@@ -199,7 +199,7 @@ describe('submissions are judged', () => {
     expect(verdicts()).toEqual(['predicted.json: wrong-seed', 'acted.json: solved']);
     expect(submissions.allUseAnotherSalt.value).toBe(true);
     submissions.typeSalt('');
-    await submissions.judge();
+    await submissions.gradeAll();
     expect(submissions.allUseAnotherSalt.value).toBe(false);
   });
 
@@ -223,7 +223,7 @@ describe('submissions are judged', () => {
   test('never by an exercise among them, since a student may have made it easy', async () => {
     await take({ 'ada.json': submission(exercise(5)), 'easy.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: other-version']);
-    expect(submissions.wrong.value).toEqual([
+    expect(submissions.dropErrors.value).toEqual([
       'easy.json is not a submission, and may come from a student. To use it, drop it by itself.',
     ]);
     await take({ 'mine.json': exercise(5) });
@@ -238,10 +238,10 @@ describe('submissions are judged', () => {
     submissions.typeSalt('between us');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: solved']);
-    expect(submissions.wrong.value).toEqual([]);
+    expect(submissions.dropErrors.value).toEqual([]);
     const easier = assignment(exercise(4)).replace('Week 5', 'Mine');
     await take({ ...files, 'bob.json': easier });
-    expect(submissions.wrong.value, 'which of two is the teacher’s nobody knows').toHaveLength(2);
+    expect(submissions.dropErrors.value, 'which of two is the teacher’s nobody knows').toHaveLength(2);
   });
 
   test('separately if two files share a name, and once if they are identical', async () => {
@@ -258,7 +258,7 @@ describe('submissions are judged', () => {
       zipOf({ 'a.json': submission('two-leaders', studentName) }),
     );
     for (const bytes of [first!, second!, first!, second!])
-      await submissions.take({
+      await submissions.addDroppedFiles({
         files: [{ name: 'ada.zip', file: new File([bytes], 'ada.zip') }],
         skipped: [],
         unread: [],
@@ -276,7 +276,7 @@ describe('submissions are judged', () => {
     expect(graded.results.value.length + submissions.notJudged.value).toBe(5);
     expect(submissions.notJudged.value).toBeGreaterThan(1);
     judging.onJudge = () => undefined;
-    await submissions.judge();
+    await submissions.gradeAll();
     expect(submissions.notJudged.value).toBe(0);
   });
 });
@@ -321,7 +321,7 @@ describe('of two versions of an assignment', () => {
 test('a task’s file is an edit of the dropped assignment, and two at once are refused', async () => {
   await take({ 'week.json': assignment(exercise(5), 'x') });
   await take({ 'a.json': exercise(3), 'b.json': exercise(4) });
-  expect(submissions.wrong.value).toHaveLength(2);
+  expect(submissions.dropErrors.value).toHaveLength(2);
 
   await take({ 'task.json': exercise(4) });
   await take({ 'ada.json': submission(exercise(4)) });
@@ -352,8 +352,8 @@ describe('skipped parts of a folder are reported', () => {
     } as unknown as DataTransfer);
     expect(found.files.map(({ name }) => name)).toEqual(['week/a.json', 'week/d.json']);
     expect([found.skipped.length, found.unread]).toEqual([2, ['odd']]);
-    await submissions.take(found);
-    expect(submissions.wrong.value).toEqual([
+    await submissions.addDroppedFiles(found);
+    expect(submissions.dropErrors.value).toEqual([
       '2 files were skipped: submissions must end in .zip or .json.',
       'odd: some of its files could not be read.',
     ]);
