@@ -1,4 +1,7 @@
-/** Gives each kind of line one statement, at its last occurrence. A later line can show that a problem ended; silence cannot. */
+/**
+ * Annotates log lines. It groups one member's lines that say the same thing, and gives each group one sentence (a
+ * statement) at its last line. A later line can show that a problem ended; silence cannot.
+ */
 import { advice } from '../advice/advice';
 import { peers, type Found } from '../problems/case';
 import { peerAdvice } from '../advice/error-advice';
@@ -20,6 +23,7 @@ export interface Annotated {
   count: number;
   first: Fact;
   why: string;
+  /** Whether the line names its own cause. */
   isNamed: boolean;
   /** Unless the line is harmless, or a later line shows that the trouble ended. */
   problem: Found | undefined;
@@ -70,22 +74,22 @@ function worthReporting(own: readonly Fact[]): Fact[] {
     deathsIn(own.filter(({ kind, detail }) => kind.endsWith('dies') && detail === 'error')),
   );
   const failed = new Set<string | undefined>();
-  let [stop, death, election] = [-Infinity, -Infinity, -Infinity];
+  let [stoppedAt, diedAt, electionAt] = [-Infinity, -Infinity, -Infinity];
   return own.filter((line) => {
     const { kind, self, peer, detail, at } = line;
-    if (kind === 'stops') stop = at;
-    else if (kind === 'starts' || kind === 'service-starts') stop = -Infinity;
+    if (kind === 'stops') stoppedAt = at;
+    else if (kind === 'starts' || kind === 'service-starts') stoppedAt = -Infinity;
     if (isConnection(line) || kind === 'cannot-join') failed.add(peer);
     if (kind === 'peer-back') return failed.has(peer);
     if (kind === 'members') return isWholeList(line);
     if (kind === 'follows') return peer !== self;
-    if (kind.endsWith('candidate')) election = at;
-    if (kind === 'asks') return at - election > NEAR;
+    if (kind.endsWith('candidate')) electionAt = at;
+    if (kind === 'asks') return at - electionAt > NEAR;
     if (kind.endsWith('dies') && detail === 'error') {
-      death = at;
+      diedAt = at;
       return deaths.has(line);
     }
-    if (kind === 'last-words') return at - stop > STOPPING && at - death > LATE_EXIT;
+    if (kind === 'last-words') return at - stoppedAt > STOPPING && at - diedAt > LATE_EXIT;
     return hasStatement(line);
   });
 }
@@ -96,6 +100,7 @@ interface Context {
   later: readonly Fact[];
 }
 
+/** Whether a later line of the same writer shows that the trouble in `line` is over. */
 function hasEnded(line: Fact, cause: Statement['cause'], { later }: Context): boolean {
   const follows = (kind: Kind) => later.some((next) => next.kind === kind);
   if (isConnection(line)) return later.some(({ kind, peer }) => ANSWERS.has(kind) && peer === line.peer);
@@ -165,6 +170,7 @@ function annotate(
   const statement = explainedExit(line, context) ?? statementOn(subject);
   let { cause, isError = false, help } = statement;
 
+  // The statement comes from one line alone. The other lines can make its cause more or less serious.
   const sign = signs.get(line.self);
   // A follower of HashiCorp's raft finds a new leader without a line.
   const hasLeaderSince = ({ at }: Fact) =>

@@ -1,4 +1,7 @@
-/** The answer on lines that allow no verdict on the cluster: what each of them shows, and what to look at next. */
+/**
+ * Builds the answer for an excerpt: logs that are too incomplete for a verdict on the cluster. The answer annotates
+ * single lines with what each shows, and says what to look at next. A line `isNamed` if it names its own cause.
+ */
 import { plural } from '../../../engine/words/grammar';
 import { PROBLEMS } from '../advice/advice';
 import { annotationsOf, type Annotated } from './annotations';
@@ -154,6 +157,7 @@ export function readExcerpt(cluster: Cluster) {
     problems.set(one, problemOf(isError ? { ...one.problem, severity: 'error' } : one.problem, product));
   }
 
+  // If there are too many annotations, keep the errors and the problems that name their cause, and then the newest.
   const rank = (one: Annotated) =>
     Number(problems.has(one) && one.isNamed) + Number(problems.get(one)?.severity === 'error');
   const selected = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(-MAX_ANNOTATIONS));

@@ -66,6 +66,8 @@ function blocking(one: Case, deaths: readonly Found[]): Found[] {
   const named = [notEstablished, namedFailures, wiped, removed, notListed, bootstrapConflicts].flatMap(
     (find) => find(one),
   );
+
+  // A cause that a line names for certain makes most of the inferred causes needless.
   const isNamed = named.some(({ isDoubtful }) => !isDoubtful);
   const waiting = isNamed ? [] : noPeers(one);
   // Members that died of their own errors need no second problem which says that they are down.
@@ -79,16 +81,18 @@ function blocking(one: Case, deaths: readonly Found[]): Found[] {
   const explained = new Set(
     [...full, ...joining].flatMap(({ members, isDoubtful }) => (isDoubtful ? [] : members)),
   );
-  const isOpen = seekers.some(
+  const hasUnexplainedSeeker = seekers.some(
     (member) => !explained.has(member.name) || (joining.length > 0 && electionsOf(member) > 0),
   );
-  const rest = !isNamed && inferred.every(({ isDoubtful }) => isDoubtful) && isOpen ? unanswered(one) : [];
+  const rest =
+    !isNamed && inferred.every(({ isDoubtful }) => isDoubtful) && hasUnexplainedSeeker ? unanswered(one) : [];
   const all = [...full, ...named, ...inferred, ...joining, ...rest];
   if (end.state !== 'no-leader' || all.length + deaths.length > 0) return all;
   const why = 'We did not find out why no leader is elected.';
   return [{ cause: 'unknown', members: [], why, evidence: [one.cluster.facts.at(-1)] }];
 }
 
+/** Problems that are usually effects of another one. The report lists them only if it has no better explanation. */
 const SYMPTOMS = /^(?:lost-contact|candidate|buffer-full|timeouts|stranger|behind|request-fails|gossip)$/;
 
 /** What single lines show since the last election. */

@@ -1,4 +1,9 @@
-/** "Why is there no leader?": the report on a cluster's logs. */
+/**
+ * Builds the report that answers "Why is there no leader?" from a cluster's logs.
+ *
+ * A fact is a log line that we recognize. A loss is one time that the cluster lost its leader. A problem is a fatal
+ * error, or something that is still wrong when the logs end. An excerpt is logs that are too incomplete for a verdict.
+ */
 import { plural } from '../../../engine/words/grammar';
 import { CAUSES, PROBLEMS } from '../advice/advice';
 import { missingLogs } from '../losses/change';
@@ -23,6 +28,7 @@ export interface Report extends Omit<
   Cluster,
   'facts' | 'product' | 'voters' | 'earlierVoters' | 'lacks' | 'longestSilence'
 > {
+  /** How many lines were read. */
   lines: number;
   hasPreVote: boolean;
   /** How things stand at the end of the logs. */
@@ -40,7 +46,8 @@ export interface Report extends Omit<
   excerpt?: Excerpt;
 }
 
-export function reportOn(cluster: Cluster, { lines, warnings }: Pick<Scan, 'lines' | 'warnings'>): Report {
+/** Has a side effect: it may add lines to `scan.warnings`. */
+export function reportOn(cluster: Cluster, scan: Pick<Scan, 'lines' | 'warnings'>): Report {
   const answer: Answer = cluster.lacks.length > 0 ? readExcerpt(cluster) : verdictOn(cluster);
   const reported = answer.excerpt?.annotations ?? [...answer.losses, ...answer.problems];
   const quoted = reported.flatMap(({ evidence }) => evidence);
@@ -51,9 +58,11 @@ export function reportOn(cluster: Cluster, { lines, warnings }: Pick<Scan, 'line
   ]);
   answer.end.details.push(...otherStops(cluster, ({ self, at }) => mentioned.has(`${self} ${at}`)));
 
-  // The logs of a whole cluster have many known warnings that only follow from the diagnosis.
+  // Add the recognized warnings only for a single log, or if the answer quotes nothing. Several logs have many
+  // warnings that are mere consequences of what the answer already explains.
   if (!answer.excerpt && (cluster.logged.length === 1 || quoted.length === 0))
-    for (const fact of unusedWarnings(cluster, quoted)) warnings.add(fact);
+    for (const fact of unusedWarnings(cluster, quoted)) scan.warnings.add(fact);
+
   const { program, members, logged, heartbeat, timeout, clock } = cluster;
   return {
     program,
@@ -62,10 +71,10 @@ export function reportOn(cluster: Cluster, { lines, warnings }: Pick<Scan, 'line
     heartbeat,
     timeout,
     clock,
-    lines,
+    lines: scan.lines,
     hasPreVote: cluster.facts.some(({ kind }) => kind === 'pre-candidate'),
     ...answer,
-    ...warnings.shown(quoted),
+    ...scan.warnings.shown(quoted),
   };
 }
 
@@ -75,8 +84,9 @@ function verdictOn(cluster: Cluster): Answer {
   const index = indexOf(cluster);
   const leaderships = leadershipsIn(cluster);
   const losses = lossesIn(index, leaderships);
-  const [latest, last] = [leaderships.at(-1), losses.at(-1)];
-  const lost = last?.successor === undefined ? last : undefined;
+  const latest = leaderships.at(-1);
+  const lastLoss = losses.at(-1);
+  const lost = lastLoss?.successor === undefined ? lastLoss : undefined;
   const scene = { ...index, members: membersAtEnd(cluster, latest), latest, lost, losses };
   const end = endOf(scene);
   if (isContradicted(end, cluster)) return readExcerpt({ ...cluster, lacks: ['consistency'] });
@@ -86,37 +96,57 @@ function verdictOn(cluster: Cluster): Answer {
     end,
     problems,
     losses: losses.map((loss) => withoutRepetition(loss, problems, index)),
-    summary: capitalized(losses.length > 0 ? summaryOf(losses) : withoutLoss(scene, end, problems)),
+    summary: capitalized(losses.length > 0 ? summaryOfLosses(losses) : summaryIfNoLoss(scene, end, problems)),
   };
 }
 
-/** Of a long log, the last known lines are enough. */
-const LAST_LINES = 500;
+/** In a long log, only this many of the newest facts are searched for warnings. */
+const RECENT_FACTS = 500;
 
-/** Known warnings of a kind that no diagnosis quotes. */
+/** The report tells who leads and who is down from these kinds of lines, even where it quotes none of them. */
+const ALWAYS_USED: Kind[] = ['lost', 'no-leader', 'candidate', 'follower', 'last-words'];
+
+/** The lines about a connection ("peer-closed", "peer-silent", "peer-back") are one topic. Each other kind is its own. */
+const topicOf = ({ kind }: Fact): string => (kind.startsWith('peer-') ? 'peer' : kind);
+
+/** The recognized warnings on the topics that the answer does not use. */
 function unusedWarnings({ facts }: Cluster, quoted: readonly Quote[]): Fact[] {
-  const texts = new Set(quoted.map(({ text }) => text));
-  const familyOf = ({ kind }: Fact) => kind.replace(/^peer-.*/, 'peer');
-  const last = facts.slice(-LAST_LINES).filter(({ kind }) => kind !== 'ends');
-  const used = new Set(last.filter(({ text }) => texts.has(text)).map(familyOf));
-  // The headline rests on the lines of an election.
-  for (const kind of ['lost', 'no-leader', 'candidate', 'follower', 'last-words']) used.add(kind);
-  return last.filter((fact) => !used.has(familyOf(fact)) && isWarning(fact.text));
+  // An "ends" fact only marks the last line of a log, whatever that line says.
+  const recent = facts.slice(-RECENT_FACTS).filter(({ kind }) => kind !== 'ends');
+  const quotedTexts = new Set(quoted.map(({ text }) => text));
+  const quotedTopics = recent.filter(({ text }) => quotedTexts.has(text)).map(topicOf);
+
+  const usedTopics = new Set([...quotedTopics, ...ALWAYS_USED]);
+  return recent.filter((fact) => !usedTopics.has(topicOf(fact)) && isWarning(fact.text));
 }
 
-/** A leader's death is a problem and a loss. The problem tells its error, and what to do. */
-function withoutRepetition(loss: Loss, problems: readonly Problem[], { last }: LineIndex): Loss {
-  const { leader, cause, at, earlier = [] } = loss;
-  const isDeath = leader !== undefined && (cause === 'crash' || cause === 'disk-error');
-  const death = isDeath ? last('dies', leader, at + NEAR) : undefined;
-  const isItsLine = (quote: Quote) => quote.member === leader && Math.abs(quote.at - death!.at) <= NEAR;
-  const covering =
-    death && loss.evidence.some(isItsLine) && problems.find(({ evidence }) => evidence.some(isItsLine));
-  if (!covering) return { ...loss, why: capitalized(loss.why) };
+/** If the leader died in this loss, the problem that quotes the same death. */
+function problemWithSameDeath(
+  loss: Loss,
+  problems: readonly Problem[],
+  index: LineIndex,
+): Problem | undefined {
+  const { leader, cause, at } = loss;
+  if (leader === undefined || (cause !== 'crash' && cause !== 'disk-error')) return undefined;
+
+  const death = index.last('dies', leader, at + NEAR);
+  if (!death) return undefined;
+
+  const showsDeath = (quote: Quote) => quote.member === leader && Math.abs(quote.at - death.at) <= NEAR;
+  if (!loss.evidence.some(showsDeath)) return undefined;
+  return problems.find(({ evidence }) => evidence.some(showsDeath));
+}
+
+/** A leader's death is both a problem and a loss. The problem gives the error and the advice, so the loss refers to it. */
+function withoutRepetition(loss: Loss, problems: readonly Problem[], index: LineIndex): Loss {
+  const problem = problemWithSameDeath(loss, problems, index);
+  if (!problem) return { ...loss, why: capitalized(loss.why) };
+
+  const { leader, earlier = [] } = loss;
   const others = earlier.map(({ member }) => member);
   const down =
     others.length > 0 ? ` ${agreeing(others, 'was', 'were')} already down, so no majority was left.` : '';
-  const help = `See “${PROBLEMS[covering.cause].label}” above.`;
+  const help = `See “${PROBLEMS[problem.cause].label}” above.`;
   return { ...loss, why: `The leader ${leader!} died.${down}`, help, docs: [] };
 }
 
@@ -127,7 +157,7 @@ export const showsFailure = ({ losses, end, problems }: Report): boolean =>
   end.seeking.length > 0 ||
   problems.some(({ severity }) => severity === 'error');
 
-function summaryOf(losses: Loss[]): string {
+function summaryOfLosses(losses: Loss[]): string {
   const causes = [...grouped(losses, ({ cause }) => cause)].sort((a, b) => b[1].length - a[1].length);
   const named = causes.map(
     ([cause, { length }]) => CAUSES[cause].label.toLowerCase() + (length > 1 ? ` (${length})` : ''),
@@ -135,7 +165,8 @@ function summaryOf(losses: Loss[]): string {
   return `The leader was lost ${losses.length === 1 ? 'once' : plural(losses.length, 'time')}: ${named.join(', ')}.`;
 }
 
-const WARNINGS: [Kind, string][] = [
+/** The kinds of lines that show a cluster under strain, with the summary's words for each. */
+const STRAIN_WARNINGS: [Kind, string][] = [
   ['slow-sync', 'a slow disk'],
   ['slow-write', 'slow writes'],
   ['late-heartbeat', 'late heartbeats'],
@@ -143,33 +174,56 @@ const WARNINGS: [Kind, string][] = [
   ['buffer-full', 'full send buffers'],
 ];
 
-function withoutLoss({ cluster, lines, members, latest }: Scene, end: End, problems: Problem[]): string {
-  const last = latest?.leader;
-  const seen = WARNINGS.filter(([kind]) => lines(kind).length > 0).map(([, words]) => words);
-  if (problems.some(({ cause }) => /^(?:overloaded|slow-disk|lost-contact|buffer-full)$/.test(cause)))
-    seen.length = 0;
-  const doubters = lines('lost').filter(
-    ({ self, peer }) => peer !== undefined && !end.seeking.includes(self),
-  );
-  if (doubters.length > 0) {
-    const areBack = doubters.every(({ self, at }) => members.find(({ name }) => name === self)!.ledAt >= at);
-    seen.push(
-      `a leader that ${listed(doubters.map(({ self }) => self))} stopped following${areBack ? ' for a while' : ''}`,
-    );
-  } else if (end.state === 'leader' && end.seeking.length === 0 && lines('no-leader').length > 0)
-    seen.push('an earlier time without a leader');
-  const warned = seen.length > 0 ? ` The logs do warn about ${listed(seen)}.` : '';
-  const absent = missingLogs(cluster, cluster.members);
-  if (last !== undefined && end.state === 'no-leader')
-    return `${last} was the last leader, and we found no line in which it loses leadership.${warned}${absent ? ` Missing: ${absent}` : ''}`;
-  if (last !== undefined) {
-    const state =
-      end.state === 'leader'
-        ? `found no lost leader${cluster.logged.length > 1 ? `: ${last} is still the leader at the end` : ''}`
-        : `could not find out whether ${last} still leads`;
-    return `We ${state}.${warned}${absent ? ` Missing: ${absent}` : ''}`;
+/** The problems that already report such strain. */
+const STRAIN_PROBLEMS: Problem['cause'][] = ['overloaded', 'slow-disk', 'lost-contact', 'buffer-full'];
+
+/** What the logs warn about although no leader was lost, as phrases such as "a slow disk". */
+function warningPhrases(scene: Scene, end: End, problems: Problem[]): string[] {
+  const hasLine = (kind: Kind) => scene.lines(kind).length > 0;
+  const isStrainReported = problems.some(({ cause }) => STRAIN_PROBLEMS.includes(cause));
+  const phrases = isStrainReported
+    ? []
+    : STRAIN_WARNINGS.filter(([kind]) => hasLine(kind)).map(([, words]) => words);
+
+  // The lines in which a member gives up on its leader. `end.seeking` already reports those who still have none.
+  const giveUps = scene
+    .lines('lost')
+    .filter(({ self, peer }) => peer !== undefined && !end.seeking.includes(self));
+  if (giveUps.length > 0) {
+    const lastHadLeaderAt = (member: string) => scene.members.find(({ name }) => name === member)!.ledAt;
+    const areBack = giveUps.every(({ self, at }) => lastHadLeaderAt(self) >= at);
+    const who = listed(giveUps.map(({ self }) => self));
+    phrases.push(`a leader that ${who} stopped following${areBack ? ' for a while' : ''}`);
+  } else if (end.state === 'leader' && end.seeking.length === 0 && hasLine('no-leader')) {
+    phrases.push('an earlier time without a leader');
+  }
+  return phrases;
+}
+
+/** The summary if we found no loss: what we know of the leader, what the logs warn about, and which logs are missing. */
+function summaryIfNoLoss(scene: Scene, end: End, problems: Problem[]): string {
+  const { cluster, latest } = scene;
+  const phrases = warningPhrases(scene, end, problems);
+  const warned = phrases.length > 0 ? ` The logs do warn about ${listed(phrases)}.` : '';
+  const absentLogs = missingLogs(cluster, cluster.members);
+
+  if (latest) {
+    const missing = absentLogs ? ` Missing: ${absentLogs}` : '';
+    return `${lastLeaderSentence(latest.leader, end, cluster)}${warned}${missing}`;
   }
   if (end.state === 'no-leader') return `We found no leader in these lines.${warned}`;
-  if (problems.length > 0) return `We did not find out who the leader was.${warned}`;
-  return `We did not find out who the leader was.${warned} Missing: the lines around an election, at info level${absent ? `, and ${absent}` : '.'}`;
+
+  const unknown = `We did not find out who the leader was.${warned}`;
+  if (problems.length > 0) return unknown;
+
+  const ending = absentLogs ? `, and ${absentLogs}` : '.';
+  return `${unknown} Missing: the lines around an election, at info level${ending}`;
+}
+
+function lastLeaderSentence(leader: string, { state }: End, { logged }: Cluster): string {
+  if (state === 'no-leader')
+    return `${leader} was the last leader, and we found no line in which it loses leadership.`;
+  if (state === 'unknown') return `We could not find out whether ${leader} still leads.`;
+  if (logged.length > 1) return `We found no lost leader: ${leader} is still the leader at the end.`;
+  return 'We found no lost leader.';
 }

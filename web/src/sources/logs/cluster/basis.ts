@@ -28,7 +28,7 @@ const AT_INFO = new Set<Kind>([
   'grants',
 ]);
 
-/** A member that cannot reach the others knows nothing of them, unless their machines answer that no server is there. */
+/** The members whose state we know: their log is here, or their machine refuses connections, so no server runs there. */
 function accountedFor(facts: readonly Fact[]): Set<string> {
   const refusing = new Set<string>();
   for (const { kind, peer, reason } of facts) {
@@ -55,6 +55,7 @@ function areFiltered(logs: readonly Fact[][], dialect: Dialect, { filesWithOther
   return bare.length === logs.length || bare.some((log) => log.some(({ kind }) => kind === 'starts'));
 }
 
+/** What the logs lack for a verdict. Empty if they allow one. */
 export function lacksOf(
   facts: readonly Fact[],
   { areWritersKnown, voters, dialect }: Known,

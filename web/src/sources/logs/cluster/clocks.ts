@@ -1,4 +1,9 @@
-/** Puts the logs of several machines on one clock, by the elections in which they took part together. */
+/**
+ * Puts the logs of several machines on one clock, by the elections in which they took part together.
+ *
+ * For each pair of members, `byTerms`, `byRefusals` and `byZone` estimate the offset between their clocks. For example,
+ * if m2 grants a vote at 10:00:02 that m1 asks for at 10:00:05, m2's clock is at least 3 s behind.
+ */
 import { grouped, indexAt, type Fact } from '../facts/facts';
 import { syslog } from '../dialects/lines';
 import { listed, span } from '../facts/words';
@@ -48,14 +53,15 @@ export function tidy(facts: Fact[], reference: Fact): void {
 interface Offset {
   /** How far the second member's clock is ahead of the first's. */
   ms: number;
-  /** A request with its answer proves more than one message, and that more than a coincidence. */
+  /** How good the evidence is: 3 for a request with its answer, 2 for one message, 1 for events at similar times. */
   weight: number;
 }
 
 const slackOf = (...facts: Fact[]) => CLOSE + (facts.some(({ isCoarse }) => isCoarse) ? 1000 : 0);
+/** The nearest offset that time zones alone could cause. */
 const zoneIn = (ms: number) => Math.round(ms / ZONE_STEP) * ZONE_STEP;
 
-/** Whole zones stay whole: the rest is only the time that a message took. */
+/** Rounds an offset to a zone's if it is within `slack` of one: the rest is only the time that a message took. */
 const settled = (ms: number, slack: number) => (Math.abs(ms - zoneIn(ms)) <= slack ? zoneIn(ms) : ms);
 
 /** From the terms in which the first member was a candidate. No message arrives before it is sent. */
@@ -101,7 +107,7 @@ const hasStalled = (facts: readonly Fact[], at: number): boolean =>
 /** A refusal needs no write to disk, so it comes this soon. */
 const PROMPT = 50;
 
-/** Lines compared with each other where no term pairs them. */
+/** How many of the newest lines are compared with each other where no term pairs them. */
 const SAMPLE = 40;
 
 /** HashiCorp's raft logs no granted votes, but a refusal follows a candidacy at once. */
@@ -183,6 +189,7 @@ export function align(facts: readonly Fact[], notes: string[]): Fact {
       return offset ? [{ one, other, ...offset }] : [];
     }),
   );
+  // A group has the clocks whose offsets to each other are known. Join groups, starting with the best evidence.
   for (const { one, other, ms } of pairs.sort((a, b) => b.weight - a.weight)) {
     if (one.group === other.group) continue;
     const by = one.ahead + ms - other.ahead;
@@ -191,6 +198,8 @@ export function align(facts: readonly Fact[], notes: string[]): Fact {
       clock.group = one.group;
     }
   }
+
+  // In each group, move all logs to the clock that most of its members agree with.
   const groups = [...grouped(clocks, ({ group }) => group).values()].sort((a, b) => b.length - a.length);
   const references = groups.map((group) => {
     const agreeing = (ahead: number) =>

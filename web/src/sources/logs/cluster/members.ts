@@ -1,4 +1,9 @@
-/** Finds out who wrote each line, and gives members the names by which their operators know them. */
+/**
+ * Finds out who wrote each line, and gives members the names by which their operators know them.
+ *
+ * A stream is the lines of one program on one host in one file. A line is signed if it names its writer (`self`).
+ * The other lines get their writer from the signed lines around them, or else from the name of their host or file.
+ */
 import { grouped, type Fact } from '../facts/facts';
 import { anyProgram } from '../dialects/fatal';
 import { isMasked, withoutMasks } from './masks';
@@ -160,6 +165,7 @@ const OF_MEMBERS =
 const isOfMember = ({ kind, detail }: Fact) =>
   OF_MEMBERS.test(kind) || ['raft', 'vote', 'replication'].includes(detail ?? '');
 
+/** What to call the writer of a stream that no line signs. */
 function nameless({ dialect, facts }: Stream, title: string): string {
   if (dialect === anyProgram) return 'a process';
   const said = facts.filter(({ kind }) => kind !== 'ends');
@@ -204,6 +210,7 @@ function namesOf(
   const ids = new Set<string>();
   for (const { self, peer } of facts) ids.add(self).add(peer ?? self);
   ids.delete('');
+  // Best first: the name in its log, an id that is not hexadecimal, its stream's title, its host name, a hexadecimal id.
   const offers: (readonly [id: string, name: string])[][] = [
     facts.filter(({ kind }) => kind === 'name').map(({ self, peer, detail }) => [peer ?? self, detail ?? '']),
     [...aliases].filter(([alias]) => !/^[0-9a-f-]{8,36}$/.test(alias)).map(([alias, id]) => [id, alias]),

@@ -1,5 +1,9 @@
-/** What lines of server logs say, in the same terms for every program. */
+/**
+ * The types for what server logs say, in the same terms for every program. A fact is a log line that we recognize.
+ * Its writer (`self`) is the member that logged it, and `peer` is the other member that it names.
+ */
 
+/** What a line says. In the comments below, "it" is the line's writer. */
 export type Kind =
   // The writer's new role, in `term`.
   | 'follower'

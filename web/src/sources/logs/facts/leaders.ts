@@ -1,4 +1,7 @@
-/** Who led when, from logs that may begin and end anywhere and may lack members. */
+/**
+ * Works out who led when. The logs may begin and end anywhere, and some members' logs may be missing. So we learn of a
+ * leadership in three ways: a line shows its election, mentions its end, or names the leader while it leads.
+ */
 import { isLeaderOnly, isRole, NEAR, type Cluster, type Fact, type Kind } from './facts';
 
 /** One member's time as the leader. */
@@ -11,10 +14,11 @@ export interface Leadership {
   at: number;
   /** The first line of the leader's own that shows that it no longer leads. */
   ended: Fact | undefined;
-  /** The line with which each other member gave it up. */
+  /** By follower, the line in which that follower gave up on this leader. */
   doubts: Map<string, Fact>;
 }
 
+/** A member that writes one of these lines does not lead, or no longer does. */
 const ENDINGS = new Set<Kind>([
   'follower',
   'pre-candidate',
@@ -37,16 +41,17 @@ function isBeforeElection(line: Fact, { term, at }: Leadership): boolean {
   return line.kind === 'candidate' ? line.term <= term : line.term < term;
 }
 
-/** For this long after an election, a line about the leader before is late news. */
+/** For this many ms after an election, a line about the previous leader is only late news, not a new leadership. */
 const LATE = 30_000;
 
-/** Old versions of etcd take whoever answers with a later term for its leader, and log that. */
+/** In old versions of etcd, a member logs any peer that answers with a later term as its leader. This drops those lines. */
 export function withoutFalseLeaders(facts: readonly Fact[]): Fact[] {
   const answers = new Map<string, Fact>();
   const believed = new Map<string, string | undefined>();
   return facts.filter((fact) => {
     const { kind, self, peer, term, at } = fact;
     if (kind === 'later-term' && term !== undefined && fact.detail!.endsWith('Resp')) answers.set(self, fact);
+    // Also drop the one line in which the member loses that false leader again.
     if (kind === 'lost') return believed.get(self) !== peer || !believed.delete(self);
     if (kind !== 'follows') return true;
     const answer = answers.get(self);
@@ -79,11 +84,12 @@ export function dropFalseLeases(facts: readonly Fact[]): void {
 
 export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
   const all: Leadership[] = [];
-  // Each by member.
+  // By member: its latest leadership, the term of its last candidacy or later-term message, and a recent `ENDINGS` line.
   const latest = new Map<string, Leadership>();
   const terms = new Map<string, number | undefined>();
   const endings = new Map<string, Fact>();
 
+  /** `isEarlier` puts the new leadership before the current one. */
   function add(leader: string, { at }: Fact, began?: Fact, term?: number, isEarlier = false): Leadership {
     const one: Leadership = { leader, term, began, at, ended: undefined, doubts: new Map() };
     all.splice(all.length - Number(isEarlier), 0, one);
@@ -91,9 +97,10 @@ export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
     return one;
   }
 
+  /** Handles a line that shows an election: it confirms a known leadership, or begins a new one. */
   function elected(leader: string, fact: Fact, term: number | undefined): void {
     const [known, current] = [latest.get(leader), all.at(-1)];
-    // Without a term, a follower that alone had lost the leader has found it again, for all that its line tells.
+    // If the line has no term and its writer alone had lost the leader, assume that it found the same leader again.
     const isAlone =
       fact.kind === 'follows' && fact.detail !== 'gossip' && known?.doubts.has(fact.self) === true;
     const isSame =
@@ -112,17 +119,13 @@ export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
       // A pre-vote failed, and the member has found the same leader again.
       known.doubts.delete(fact.self);
       known.term = term;
-    } else
-      add(
-        leader,
-        fact,
-        fact,
-        term,
-        (term ?? Infinity) < (current?.term ?? 0) && fact.at - current!.at < LATE,
-      );
+    } else {
+      const isLateNews = (term ?? Infinity) < (current?.term ?? 0) && fact.at - current!.at < LATE;
+      add(leader, fact, fact, term, isLateNews);
+    }
   }
 
-  /** The leadership of which a line tells the end. */
+  /** Finds or adds the leadership whose end this line mentions. */
   function mentioned(leader: string, fact: Fact): Leadership {
     const [known, current] = [latest.get(leader), all.at(-1)];
     const isOngoing =
@@ -137,7 +140,7 @@ export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
       : add(leader, fact);
   }
 
-  /** A member names its leader when it refuses a vote. That counts where no election tells as much. */
+  /** A member names its leader when it refuses a vote. That counts only if no election has told us already. */
   function named(leader: string, fact: Fact): void {
     const current = all.at(-1);
     if (!current) add(leader, fact);

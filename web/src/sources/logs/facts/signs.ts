@@ -1,4 +1,4 @@
-/** The lines that show by themselves whether their writer had a leader. */
+/** A sign is a line that shows by itself whether the member that wrote it led, followed, had no leader or stopped. */
 import { grouped, type Fact, type Kind } from './facts';
 
 export interface Sign {
@@ -48,10 +48,12 @@ export function lastSigns(facts: readonly Fact[]): Map<string, Sign> {
       if (shows === 'was-elected' && line.at - steppedDown < LATE_FAILURE) continue;
       const isEnd = isStepDown(line) || /^(?:follower|starts|dies)$/.test(line.kind);
       const before = signs.get(writer)?.shows;
+      // Only a start outdates "stopped", and only a new sign outdates "no-leader".
+      const isOutdated =
+        before === 'stopped' ? line.kind.endsWith('starts') : isEnd && before !== 'no-leader';
       if (line.kind === 'stops') signs.set(writer, { line, shows: 'stopped' });
       else if (shows) signs.set(writer, { line, shows });
-      else if (before === 'stopped' ? line.kind.endsWith('starts') : isEnd && before !== 'no-leader')
-        signs.delete(writer);
+      else if (isOutdated) signs.delete(writer);
     }
   }
   return signs;

@@ -2,6 +2,9 @@
  * Why a leader was lost: one function for each cause, tried in order. A wrong answer sends an engineer the wrong way,
  * so each asks for lines that show its cause at the right time, and says "probably" where they only suggest it.
  *
+ * Each function gets a `Change`, which has the lines that frame the loss: `noticed` first shows the cluster without its
+ * leader, `ended` is the leader's own line, and `doubts` has the line in which each follower gave the leader up.
+ *
  * The election timeout comes from etcd's startup lines or HashiCorp's `failed to contact`, and otherwise defaults
  * to 1 s.
  */
@@ -87,6 +90,7 @@ function removed(change: Change): Finding | undefined {
   );
 }
 
+/** The line in which the leader transfers its leadership, or another member takes it over. */
 const handOver = (change: Change) =>
   around(change, 'hands-over', change.cluster.timeout + NEAR).find(by(change.leader)) ??
   around(change, 'takes-over').find(about(change.leader));
@@ -184,7 +188,10 @@ function diskError(change: Change): Finding | undefined {
   );
 }
 
-/** A pause of one election timeout, less one interval, since the followers' timers started at the heartbeat before. */
+/**
+ * etcd's warning about a pause between heartbeats that could cause an election: one timeout, less one heartbeat interval.
+ * With a timeout of 1000 ms and an interval of 100 ms, that is a pause of 900 ms, which etcd logs as 700 ms too long.
+ */
 const lateHeartbeat = (change: Change) =>
   delay(
     change,
@@ -252,7 +259,7 @@ function missedChecks(change: Change): Finding | undefined {
 }
 
 /** A leader that runs but is cut off steps down by itself. One that only learns of its successor was not running. */
-function overslept(change: Change): Finding | undefined {
+function noticedLate(change: Change): Finding | undefined {
   const { leader, ended, next, cluster, noticed } = change;
   if (
     ended?.kind !== 'follower' ||
@@ -272,6 +279,7 @@ function overslept(change: Change): Finding | undefined {
   };
 }
 
+/** The leader stepped down because no majority answered. Finds out whether the others were down, slow or cut off. */
 function noQuorum(change: Change): Finding | undefined {
   const { leader, ended, cluster, next, doubts } = change;
   if (ended?.kind !== 'no-quorum') return undefined;
@@ -314,7 +322,7 @@ function noQuorum(change: Change): Finding | undefined {
   const heard = next && change.first('later-term', next.leader, next.at + NEXT_LINE);
   const follows = change.first('follower', leader, ended.at + NEAR);
   const back = heard?.peer === leader && heard.at < (follows?.at ?? Infinity) ? heard : follows;
-  // Followers give a leader up after it has stepped down in any case. Only an election without it shows a cut.
+  // Followers give a leader up after it has stepped down in any case. Only an election without it shows a partition.
   const isCutOff =
     next?.began?.kind === 'leader' &&
     next.leader !== leader &&
@@ -340,6 +348,7 @@ function noQuorum(change: Change): Finding | undefined {
       };
 }
 
+/** One member came with a later term, which made a working leader step down. */
 function laterTerm(change: Change): Finding | undefined {
   const { leader, next, cluster } = change;
   const line = atEnd(change, 'later-term')[0];
@@ -348,22 +357,22 @@ function laterTerm(change: Change): Finding | undefined {
     return undefined;
   // If that term has a leader, a majority had given up on the old one: the message only brought the news.
   if (line.term !== undefined && line.term === next?.term && line.detail !== 'Vote') return undefined;
-  if (
-    [...change.doubts.values()].some(
-      ({ self, at }) => self !== peer && at < line.at - (line.isCoarse ? COARSE : IN_FLIGHT),
-    )
-  )
+
+  // If another follower had given the leader up before, the trouble did not begin with this member.
+  const clearlyBefore = line.at - (line.isCoarse ? COARSE : IN_FLIGHT);
+  if ([...change.doubts.values()].some(({ self, at }) => self !== peer && at < clearlyBefore))
     return undefined;
-  const stood = around(change, 'candidate', BEFORE, 0).findLast(by(peer));
+
+  const candidacy = around(change, 'candidate', BEFORE, 0).findLast(by(peer));
   if (
     line.term === undefined &&
-    stood?.term !== undefined &&
-    stood.term + 1 >= (next?.term ?? Infinity) &&
+    candidacy?.term !== undefined &&
+    candidacy.term + 1 >= (next?.term ?? Infinity) &&
     change.doubts.size > 1
   )
     return undefined;
   const campaign =
-    stood ??
+    candidacy ??
     around(change, 'refuses', BEFORE, 0).findLast((fact) => fact.peer === peer && fact.detail !== 'pre-vote');
   const away = change.doubts.get(peer);
   const term = line.term ?? campaign?.term;
@@ -383,15 +392,15 @@ function laterTerm(change: Change): Finding | undefined {
   };
 }
 
-/** HashiCorp's raft logs a transfer at level debug only. But nothing else makes a follower stand without a timeout. */
+/** HashiCorp's raft logs a transfer at level debug only. But nothing else makes a follower start an election without a timeout. */
 function silentTransfer(change: Change): Finding | undefined {
   const { leader, next, ended } = change;
   const won = next?.began;
   if (won?.kind !== 'leader' || won.term !== undefined || won.self === leader || change.doubts.size > 0)
     return undefined;
-  const stood = change.lines('candidate', won.at - BEFORE, won.at).filter(by(won.self));
+  const candidacies = change.lines('candidate', won.at - BEFORE, won.at).filter(by(won.self));
   if (
-    stood.length !== 1 ||
+    candidacies.length !== 1 ||
     change.lines('lost', won.at - BEFORE, won.at).some(by(won.self)) ||
     ended?.kind !== 'follower'
   )
@@ -399,7 +408,7 @@ function silentTransfer(change: Change): Finding | undefined {
   return {
     cause: 'transfer',
     why: `${leader} probably transferred leadership: ${won.self} started an election without having missed a heartbeat.`,
-    evidence: [stood[0], ended],
+    evidence: [candidacies[0], ended],
     missing: `${leader}’s log at debug level, which records transfers.`,
   };
 }
@@ -424,7 +433,7 @@ function unknown(change: Change): Finding {
   };
 }
 
-/** What somebody asked for comes first, then the leader's own troubles, then what these bring about in the others. */
+/** Deliberate actions come first, then the leader's own troubles, then the effects that those have on other members. */
 const IN_ORDER = [
   removed,
   shutdown,
@@ -437,7 +446,7 @@ const IN_ORDER = [
   crash,
   silentTransfer,
   missedChecks,
-  overslept,
+  noticedLate,
   noQuorum,
   laterTerm,
 ];

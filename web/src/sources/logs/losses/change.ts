@@ -1,10 +1,11 @@
-/** The end of a leadership, and the questions that its causes ask of the lines around it. */
+/** A `Change` is the end of one member's leadership. `causes.ts` uses these helpers to search the lines around it. */
 import type { Advice, Cause } from '../advice/advice';
 import { NEAR, type Cluster, type Fact, type Kind } from '../facts/facts';
 import type { Leadership } from '../facts/leaders';
 import type { LineIndex } from '../facts/line-index';
 import { listed } from '../facts/words';
 
+/** Why a leader was lost, with the lines that show it. */
 export interface Finding {
   cause: Cause;
   /** One sentence. */
@@ -24,7 +25,7 @@ export interface Finding {
 /** The end of a leadership. */
 export interface Change extends Leadership, LineIndex {
   next: Leadership | undefined;
-  /** The line at which the cluster was without this leader. */
+  /** The first line that shows the cluster without this leader. */
   noticed: Fact;
 }
 
@@ -34,6 +35,7 @@ export const BEFORE = 20_000;
 /** Two lines that one member writes for one event lie at most this many ms apart. */
 export const SAME_MOMENT = 100;
 
+/** The lines of a kind from `before` ms before the loss was noticed until `after` ms after it. */
 export const around = (change: Change, kind: Kind, before = NEAR, after = NEAR) =>
   change.lines(kind, change.noticed.at - before, change.noticed.at + after);
 export const by = (member: string | undefined) => (fact: Fact) => fact.self === member;
@@ -49,6 +51,7 @@ export const atEnd = ({ ended, leader, lines }: Change, kind: Kind) =>
 export const endedFirst = ({ ended, next }: Change) =>
   ended !== undefined && ended.at <= (next?.began?.at ?? Infinity);
 
+/** Names those of `members` whose log is not here, as the end of a sentence: "the logs of m2 and m3." */
 export function missingLogs({ logged }: Cluster, members: string[]): string | undefined {
   const absent = members.filter((member) => !logged.includes(member));
   if (absent.length === 0) return undefined;

@@ -56,6 +56,7 @@ function allDown(change: Change, ended: Fact, gone: Fact | undefined): Finding |
   };
 }
 
+/** The leader's process ended without saying why: systemd reports it, it starts again, or its connections close. */
 export function crash(change: Change): Finding | undefined {
   const { leader, ended, cluster, noticed } = change;
   if (ended && ended.kind !== 'starts' && ended.kind !== 'dies') return undefined;
@@ -102,7 +103,7 @@ export function crash(change: Change): Finding | undefined {
   };
 }
 
-/** A cluster survives one failure. This adds the earlier ones that left it without a majority. */
+/** Adds the members that were already down, if the cluster lost its majority through them and this fault together. */
 export function withEarlierFailures(change: Change, found: Finding): Finding {
   const { cluster, last } = change;
   const { fault } = found;

@@ -1,4 +1,7 @@
-/** Each loss of a leader: when it was, its cause, and for how long nobody led. */
+/**
+ * Describes each loss of a leader: when it was, its cause, and for how long nobody led.
+ * A doubt is a line in which a follower gives up on its leader. A campaign is one attempt to get elected.
+ */
 import { CAUSES, worded } from '../advice/advice';
 import { causeOf } from './causes';
 import { BEFORE, outlived, SAME_MOMENT, type Change, type Finding } from './change';
@@ -38,7 +41,7 @@ export function lossesIn(index: LineIndex, leaderships: readonly Leadership[]): 
   return [...leaderlessAtFirst(index, leaderships[0]), ...losses];
 }
 
-/** The line from which on the cluster had no leader. One member's doubt is no loss while the leader carries on. */
+/** The first line that shows the cluster without this leader, if any. One member's doubt alone is not a loss. */
 function noticedAt(
   { leader, ended, doubts }: Leadership,
   next: Leadership | undefined,
@@ -132,13 +135,14 @@ function lossOf(change: Change): Loss {
     campaigns(change, noticed.at, next?.at ?? Infinity).length > FUTILE
       ? ' Repeated elections failed to reach a majority.'
       : '';
-  const left = cluster.facts.at(-1)!.at - noticed.at;
+
+  const remainingMs = cluster.facts.at(-1)!.at - noticed.at;
   let outcome =
-    left < 1000
+    remainingMs < 1000
       ? 'The logs end there.'
-      : `We found no new leader in the remaining ${span(left)} of these logs.${failed}`;
+      : `We found no new leader in the remaining ${span(remainingMs)} of these logs.${failed}`;
   // A leader needs the vote of a member whose log is here, unless those are too few to block a majority.
-  if (left >= 1000 && !blocksMajority(cluster, cluster.logged))
+  if (remainingMs >= 1000 && !blocksMajority(cluster, cluster.logged))
     outcome += ' Another member’s log may show one.';
   if (next) {
     const won = `${next.leader} was elected${next.leader === leader ? ' again' : ''}${next.term === undefined ? '' : ` for term ${next.term}`}`;
@@ -149,17 +153,18 @@ function lossOf(change: Change): Loss {
     // The leader may have failed well before a vote request found that, or before the members with a log here did.
     const isNoticedLate =
       cluster.logged.length < size || found.evidence.some((line) => line?.detail === 'vote');
-    const isLeast = found.cause === 'unknown' || (isNoticedLate && /^(?:crash|gone)$/.test(found.cause));
-    const bound = found.isStartUnknown ? 'up to' : isLeast ? 'at least' : 'about';
-    const long = (ms: number) =>
+    const isLowerBound = found.cause === 'unknown' || (isNoticedLate && /^(?:crash|gone)$/.test(found.cause));
+    const bound = found.isStartUnknown ? 'up to' : isLowerBound ? 'at least' : 'about';
+    const durationText = (ms: number) =>
       (noticed.isCoarse || elected?.isCoarse) && ms < 1000
         ? 'a second or less'
         : `${bound} ${span(Math.max(ms, 1))}`;
     outcome =
       leaderless === undefined
         ? `${won}; we ${gap ? `found no election for ${span(gap)} before that, and ` : ''}could not find out how long there was no leader.`
-        : `${nobody} for ${long(leaderless)}, until ${won}.${failed}`;
+        : `${nobody} for ${durationText(leaderless)}, until ${won}.${failed}`;
   }
+
   const help = worded(found.help ?? CAUSES[found.cause].advice, cluster.product);
   return {
     ...found,

@@ -11,6 +11,7 @@ export interface Case extends Scene {
   seekers: Member[];
 }
 
+/** A problem as a finder returns it, before its advice is looked up and its lines are quoted. */
 export interface Found {
   cause: ProblemCause;
   severity?: 'error' | 'warning';
@@ -33,7 +34,7 @@ export const lastOfEach = (lines: readonly Fact[]) => [
 export const failuresOf = (members: readonly Member[]) =>
   members.flatMap(({ failures }) => [...failures.values()].map(({ clearest }) => clearest));
 
-/** A sentence for lines that their logs do not repeat up to the end, or else nothing. */
+/** A sentence that says that the problem may be over, if all `lines` are long before their log's end. Otherwise empty. */
 export function ageOf({ members }: Scene, lines: readonly Fact[]): string {
   const ages = lines.map(({ self, at }) => members.find(({ name }) => name === self)!.last!.at - at);
   const age = Math.min(...ages);

@@ -1,4 +1,4 @@
-/** Connections that fail, and the error that they name. */
+/** Finds the problems in which members cannot connect, such as bad certificates or names that do not resolve. */
 import { ADVERTISE, type ProblemCause } from '../advice/advice';
 import { ageOf, failuresOf, peers, writers, type Case, type Found } from './case';
 import { missingLogs } from '../losses/change';
@@ -115,7 +115,7 @@ export function cannotJoin(one: Case): Found[] {
   }));
 }
 
-/** A peer that does not answer, of which neither its own log, a lost leader nor a problem in `reported` says more. */
+/** Peers that do not answer. Leaves out those that their own log, a lost leader or a problem in `reported` explains. */
 export function silentPeers(one: Case, reported: readonly Found[]): Found[] {
   const { cluster, members, losses } = one;
   const explained = new Set([

@@ -1,4 +1,4 @@
-/** Why members that run elect no leader. These causes are inferred from several lines. */
+/** Why running members elect no leader, inferred from several lines. `seekers` are the members that lack a leader. */
 import { plural } from '../../../engine/words/grammar';
 import { advice, LAST_RESORT, type Advice, type ProblemCause } from '../advice/advice';
 import { ageOf, failuresOf, lastOfEach, peers, writers, type Case, type Found } from './case';
@@ -11,8 +11,8 @@ import { IN_VAIN, namesOf, RECENT, type Member } from './members-at-end';
 import { agreeing, listed, sorted } from '../facts/words';
 
 /**
- * For a majority that is down. Timeouts never show that: the others may work on behind a cut, and forcing a new cluster
- * would then make two. A new cluster has nothing to save.
+ * The advice to force a new cluster, only for a majority that is down now. Timeouts never show that: the others may work
+ * on behind a partition, and forcing a new cluster would then make two. A cluster that never ran has nothing to save.
  */
 function recovery({ end, latest, members, seekers }: Case): Advice | undefined {
   const isNew = !latest && members.some(({ emptyStart }) => emptyStart);
@@ -22,6 +22,7 @@ function recovery({ end, latest, members, seekers }: Case): Advice | undefined {
   return !isOld && end.state === 'no-leader' && seekers.length > 0 && !isNew ? LAST_RESORT : undefined;
 }
 
+/** Each seeker's first line of this kind since it last had a leader. */
 const saying = (seekers: readonly Member[], kind: Fact['kind']) =>
   seekers.flatMap(({ seeking }) => seeking.find((line) => line.kind === kind) ?? []);
 
@@ -143,7 +144,7 @@ const REACH_THE_OTHERS = advice(
   'failures',
 );
 
-/** What is left: a member stands for election, and no line names a reason for its failure. */
+/** The last cause to try: a member has no leader, and no other problem explains why. */
 export function unanswered(one: Case): Found[] {
   const { cluster, seekers, end, lines } = one;
   if (seekers.length === 0) return [];

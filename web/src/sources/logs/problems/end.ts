@@ -1,4 +1,7 @@
-/** How things stand at the end of the logs: who leads, or since when nobody does, and who is down. */
+/**
+ * How things stand at the end of the logs: who leads, or since when nobody does, and who is down.
+ * A seeker is a member whose last lines show that it has no leader.
+ */
 import { outlived } from '../losses/change';
 import {
   blocksMajority,
@@ -32,10 +35,12 @@ export interface End {
   details: string[];
 }
 
+/** All that we have worked out from the lines before the verdict. */
 export interface Scene extends LineIndex {
   members: Member[];
+  /** The last leadership that the logs show. */
   latest: Leadership | undefined;
-  /** The loss of the latest leader. */
+  /** The last loss of a leader, if no successor followed. */
   lost: Loss | undefined;
   losses: readonly Loss[];
 }
@@ -52,7 +57,7 @@ export function failedTakeovers({ cluster, lines, latest }: Scene): Fact[] {
   );
 }
 
-/** It has never been part of the cluster, so it knows nothing of the leader. */
+/** A member that has never been part of the cluster knows nothing of the leader. */
 const isOutsider = ({ emptyStart, hadLeader, seeking }: Member): boolean =>
   !hadLeader && (emptyStart !== undefined || seeking[0]?.kind === 'cannot-join');
 
@@ -71,17 +76,43 @@ function stillLeads(scene: Scene, { leader, doubts }: Leadership): boolean {
   // The others would have given the leader up by now. But a member without a vote waits in silence.
   const hasWaited = cluster.facts.at(-1)!.at - since > 3 * cluster.timeout;
   if (!hasWaited || seekers.some(({ seeking }) => seeking[0]!.kind === 'non-voter')) return false;
-  const content = members.filter(
+  const satisfied = members.filter(
     ({ name, last, down, seeking }) => name === leader || (last && !down && seeking.length === 0),
   );
-  return isMajority(cluster, namesOf(content));
+  return isMajority(cluster, namesOf(satisfied));
 }
 
 /** A follower of HashiCorp's raft finds its leader without a line. So its last complaint may not hold to the end. */
 function isSilent({ seeking, last }: Member, { product, longestSilence }: Cluster): boolean {
-  // A member that stands for election, or cannot, logs a change of that.
+  // A member that starts elections, or says why it cannot, logs when that changes. So a longer silence is allowed.
   const isOnlyComplaint = seeking.every(({ kind }) => kind === 'no-leader');
   return !runsEtcd(product) && last!.at - seeking.at(-1)!.at > (isOnlyComplaint ? 2 * NEAR : longestSilence);
+}
+
+/** One sentence for each way in which members went down. */
+function downSentences(
+  down: End['down'],
+  members: readonly Member[],
+  time: (ms: number) => string,
+): string[] {
+  return [...grouped(down, ({ how }) => how)].map(([how, group]) => {
+    const names = listed(group.map(({ member }) => member));
+    const times = listed(group.map(({ since }) => time(since)));
+    const byCount = (one: string, several: string) => (group.length === 1 ? one : several);
+    if (how === 'inferred')
+      return `${names} ${byCount('seems', 'seem')} to be down: ${byCount('its', 'their')} connections have been closed or refused since ${times}.`;
+
+    const own = members.filter(({ name }) => group.some(({ member }) => member === name));
+    if (own.every(({ down: line }) => line!.reason === 'sealed' && line!.kind === 'stops'))
+      return `${names} ${byCount('was', 'were')} sealed at ${times}. A sealed Vault takes no part in Raft.`;
+    if (own.some(({ last, down: line }) => last!.at - line!.at > (how === 'died' ? NEAR : RECENT)))
+      return `${names} ${how === 'died' ? 'died' : 'began to stop'} at ${times}. Later lines follow, so ${byCount('it', 'they')} may have restarted.`;
+    // The report describes the death itself as a problem.
+    if (how === 'died') return `${names} ${byCount('has', 'have')} been down since ${times}.`;
+
+    const orLater = own.some(({ down: line }) => line!.isUntimed) ? ' or later' : '';
+    return `${names} ${byCount('is down: it was', 'are down: they were')} stopped at ${times}${orLater}.`;
+  });
 }
 
 export function endOf(scene: Scene): End {
@@ -95,24 +126,9 @@ export function endOf(scene: Scene): End {
   });
   const time = (ms: number) => timeOfDay(ms, at, cluster.clock);
   const ending = `at the end of these logs (${wallTime(at, cluster.clock)})`;
-  const downs = [...grouped(down, ({ how }) => how)].map(([how, group]) => {
-    const [names, isOne] = [listed(group.map(({ member }) => member)), group.length === 1];
-    const times = ` ${how === 'stopped' ? 'at' : 'since'} ${listed(group.map((one) => time(one.since)))}`;
-    if (how === 'inferred')
-      return `${names} ${isOne ? 'seems' : 'seem'} to be down: ${isOne ? 'its' : 'their'} connections have been closed or refused${times}.`;
-    const own = members.filter(({ name }) => group.some(({ member }) => member === name));
-    const [isWere, at] = [isOne ? 'was' : 'were', times.replace(' since ', ' at ')];
-    if (own.every(({ down: line }) => line!.reason === 'sealed' && line!.kind === 'stops'))
-      return `${names} ${isWere} sealed${at}. A sealed Vault takes no part in Raft.`;
-    if (own.some(({ last, down: line }) => last!.at - line!.at > (how === 'died' ? NEAR : RECENT)))
-      return `${names} ${how === 'died' ? 'died' : 'began to stop'}${at}. Later lines follow, so ${isOne ? 'it' : 'they'} may have restarted.`;
-    // The problem that follows tells the death.
-    if (how === 'died') return `${names} ${isOne ? 'has' : 'have'} been down${times}.`;
-    const orLater = own.some(({ down: line }) => line!.isUntimed) ? ' or later' : '';
-    return `${names} ${isOne ? 'is down: it was' : 'are down: they were'} stopped${times}${orLater}.`;
-  });
+  const downs = downSentences(down, members, time);
   const firstSign = Math.min(...seekers.map(({ seeking }) => seeking[0]!.at));
-  const have = `${listed(seekers.map(({ name }) => name))} ${seekers.length === 1 ? 'has' : 'have'}`;
+  const seekersHave = `${listed(seekers.map(({ name }) => name))} ${seekers.length === 1 ? 'has' : 'have'}`;
   const result = (
     state: End['state'],
     from: number | undefined,
@@ -136,14 +152,17 @@ export function endOf(scene: Scene): End {
       takeover.at,
       `The cluster has no working leader ${ending}, and has had none since ${time(takeover.at)}.`,
     );
+
   if (latest && !lost && stillLeads(scene, latest)) {
-    const without = seekers.length > 0 ? [`${have} had no leader since ${time(firstSign)}.`] : [];
+    const without = seekers.length > 0 ? [`${seekersHave} had no leader since ${time(firstSign)}.`] : [];
     const known = cluster.logged.includes(latest.leader)
       ? ''
       : `, as far as ${agreeing(cluster.logged, 'knows', 'know')}`;
     return result('leader', latest.began?.at, `${latest.leader} leads ${ending}${known}.`, ...without);
   }
-  // A leader needs no member that has no vote, so these count only once it is gone.
+
+  // `out` has the members that support no leader: they are down or seek one. A leader does not need non-voters, so
+  // those count only once the leader is gone.
   const isGone = lost !== undefined || down.some(({ member }) => member === latest?.leader);
   const out = members.filter(
     ({ down: line, seeking, isUnsure }) =>
@@ -175,6 +194,7 @@ export function endOf(scene: Scene): End {
           seeking[0].kind !== 'lost' &&
           seeking[0].at - lost.at > RECENT + cluster.longestSilence,
       );
+    // Without such a loss, count from when half of the voters were out: the rest were no majority from then on.
     const from = isUnbroken
       ? Math.min(lost.at, lost.isStartUnknown ? Infinity : (lost.fault?.from ?? Infinity))
       : signs[Math.ceil(cluster.voters.size / 2) - 1]!;
@@ -188,6 +208,8 @@ export function endOf(scene: Scene): End {
       answer.details.push('If a firewall is refusing these connections, the others may have a leader.');
     return answer;
   }
+
+  // From here on, the lines show neither a leader nor that there is none.
   if (seekers.length > 0 && seekers.every((member) => member.isUnsure || isSilent(member, cluster))) {
     const lastSign = Math.max(...seekers.map(({ seeking }) => seeking.at(-1)!.at));
     const who = listed(seekers.map(({ name }) => name));
@@ -199,11 +221,14 @@ export function endOf(scene: Scene): End {
     );
   }
   if (seekers.length > 0) {
-    const lasting = `, and ${seekers.length === 1 ? 'has' : 'have'} had none since ${time(firstSign)}${seekers.some(({ seeking }) => seeking[0]!.kind === 'lost' && seeking[0]!.peer !== undefined) ? '' : ' or earlier'}`;
+    const isStartKnown = seekers.some(
+      ({ seeking }) => seeking[0]!.kind === 'lost' && seeking[0]!.peer !== undefined,
+    );
+    const lasting = `, and ${seekers.length === 1 ? 'has' : 'have'} had none since ${time(firstSign)}${isStartKnown ? '' : ' or earlier'}`;
     return result(
       'unknown',
       undefined,
-      `${have} no leader ${ending}${lasting}.`,
+      `${seekersHave} no leader ${ending}${lasting}.`,
       'We could not find out whether the others have one.',
     );
   }
@@ -219,13 +244,11 @@ export function endOf(scene: Scene): End {
       )} a leader ${ending}.`,
       'The election may still be under way. Later lines would show whether it fails.',
     );
-  return result(
-    'unknown',
-    undefined,
-    lost
-      ? `${lost.leader!} lost its leadership, and we found no other leader ${ending}.`
-      : latest
-        ? `${latest.leader} was the last leader, but we could not find out whether it still leads ${ending}.`
-        : `We could not find out who leads ${ending}.`,
+
+  const unknown = (headline: string) => result('unknown', undefined, headline);
+  if (lost) return unknown(`${lost.leader!} lost its leadership, and we found no other leader ${ending}.`);
+  if (!latest) return unknown(`We could not find out who leads ${ending}.`);
+  return unknown(
+    `${latest.leader} was the last leader, but we could not find out whether it still leads ${ending}.`,
   );
 }

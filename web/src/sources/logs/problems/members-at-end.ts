@@ -1,4 +1,7 @@
-/** What the last lines say of each member: whether it runs, whether it has a leader, and whom it cannot reach. */
+/**
+ * Works out each member's state at the end of the logs: whether it runs, whether it has a leader, and whom it cannot
+ * reach. `membersAtEnd` goes through the lines in order, and each `note…` function updates a member from one line.
+ */
 import { mayComeFromDialled } from '../cluster/addresses';
 import { hasNetworkError } from '../facts/errors';
 import { etcd } from '../dialects/etcd';
@@ -10,10 +13,11 @@ import { sorted } from '../facts/words';
 export interface Failure {
   first: Fact;
   last: Fact;
-  /** The newest that names a reason, or else the newest; and the first with that reason. */
+  /** The best line to quote: the newest that names a reason, or else the newest. */
   clearest: Fact;
+  /** The first line with the kind and reason of `clearest`. */
   firstClearest: Fact;
-  /** The log goes on for long without it, but no line shows that it has ended. */
+  /** The log goes on for more than `RECENT` without this failure, but no line shows that it has ended. */
   isOld?: boolean;
 }
 
@@ -81,6 +85,7 @@ const FAILURES = new Set<Kind>([
   'cannot-join',
 ]);
 
+/** Whether a line says why a connection failed, by its reason or by its kind, such as "wrong-cluster". */
 const isSpecific = ({ kind, reason }: Fact) => reason !== undefined || !/^peer-|^cannot-join/.test(kind);
 
 function noteFailure({ failures }: Member, fact: Fact): void {
@@ -100,7 +105,7 @@ function noteFailure({ failures }: Member, fact: Fact): void {
   known.clearest = fact;
 }
 
-function notePower(member: Member, fact: Fact): void {
+function noteUpOrDown(member: Member, fact: Fact): void {
   const { kind, detail, at } = fact;
   const { down } = member;
   if (kind === 'starts') {
@@ -194,7 +199,7 @@ export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): 
     const { kind, self, peer, term, at } = fact;
     const member = members.get(self)!;
     member.last = fact;
-    notePower(member, fact);
+    noteUpOrDown(member, fact);
     if (kind === 'leader') leading.add(self);
     else if (ROLES.has(kind) || kind === 'starts') leading.delete(self);
     if (SEEKS.has(kind) || (kind === 'cannot-join' && fact.detail === 'raft')) {
@@ -227,7 +232,10 @@ export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): 
   return all;
 }
 
-/** Silence alone ends nothing: the lines in between may have been left out. */
+/**
+ * Forgets a member's search for a leader and its failures, if later lines show that they are over. Silence alone ends
+ * nothing, because the lines in between may have been left out.
+ */
 function dropOutdated(
   member: Member,
   members: ReadonlyMap<string | undefined, Member>,
@@ -263,8 +271,8 @@ function dropOutdated(
 }
 
 /**
- * A refused connection shows a member down, unless its own log goes on. So does one that etcd does not get open again:
- * it dials many times a second, but reports the refusals only every 30 s.
+ * The first line in the others' logs that shows this member down. A refused connection shows that, unless the member's
+ * own log goes on. So does one that stays closed: etcd dials many times a second, but reports refusals only every 30 s.
  */
 function closedTo(
   { name, last, heardAt }: Member,
@@ -293,10 +301,13 @@ function closedTo(
     .sort((a, b) => a.at - b.at)[0];
 }
 
-/** One or two elections may fail by a split vote. */
+/** This many failed elections show a real problem. One or two may fail by a split vote. */
 export const IN_VAIN = 3;
 
-/** More than an election that is under way when the log ends. In that, the old leader is out of reach too. */
+/**
+ * Whether a member lacks a leader for a worse reason than an ordinary election that is under way when the log ends.
+ * One refused connection does not show that: in an ordinary election, the old leader is out of reach too.
+ */
 export function seeksInVain({ seeking, beforeGap, failures, emptyTerms }: Member, cluster: Cluster): boolean {
   if (seeking.length === 0) return false;
   const signs = [...beforeGap, ...seeking];
