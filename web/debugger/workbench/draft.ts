@@ -1,4 +1,9 @@
-/** The program that a person works on in this tab. `works.ts` stores it, and all the others. */
+/**
+ * The workbench's state in this browser tab: which program is open, and which pane, file and line the user sees.
+ *
+ * A program is source files (its code) with settings such as the test and the seed. A `Work` is one stored program with
+ * its id and its owner; `storage/works.ts` holds them all. The draft is the program of the open work.
+ */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { SourceLocation } from '../../src/engine/playback/events';
 import type { Program } from '../../src/files/program';
@@ -32,7 +37,7 @@ export const shown = signal<{ file: string; line?: number }>({ file: '' });
 
 export const cursorLine = signal(1);
 
-// Another tab's version may lack the file.
+// Another browser tab may have edited the draft and removed the file that the editor shows.
 draft.subscribe((now) => {
   if (now && !(shown.peek().file in now.files)) shown.value = { file: now.main };
 });
@@ -40,26 +45,32 @@ draft.subscribe((now) => {
 /** Counts requests to open the editor's search. The editor loads later. */
 export const findsAsked = signal(0);
 
+/** Whether `loaded` has resolved. */
 export const isLoaded = signal(false);
 
-/** The work itself, or else the current student's code for the same step. */
+/** `work` if the current student may open it. Otherwise that student's own work on the same step, if any. */
 export function availableFor(work: Work): Work | null {
   if (isAvailable(work)) return work;
   return worksOnStep(work.program.peek()?.step)[0] ?? null;
 }
 
-export const loaded: Promise<void> = load().then((ofOldRelease) => {
+/** Resolves once the stored works are read and the most recently used one is open. */
+export const loaded: Promise<void> = load().then((openInOldRelease) => {
   const readable = works.peek().filter((work) => work.program.peek() !== null);
   const withId = (id: string | null) => readable.find((work) => work.id === id);
-  const last =
+  // Prefer what this tab had open before a reload. Next comes what release 0.1 had open, if `load` has just migrated
+  // its storage. Then what any tab opened last, and finally the work that changed last.
+  const lastUsed =
     withId(readStorage(OPEN, 'sessionStorage')) ??
-    ofOldRelease ??
+    openInOldRelease ??
     withId(readStorage(OPEN)) ??
     readable[0] ??
     null;
-  openWork.value = last && availableFor(last);
+  openWork.value = lastUsed && availableFor(lastUsed);
   isLoaded.value = true;
-  // A conflict gives the open work a new id, and changes the list.
+
+  // If two tabs edit the same work, the later one's copy gets a new id. An id is not a signal, but `works` changes
+  // along with it, so the id is looked up there.
   const openId = computed(() => works.value.find((work) => work === openWork.value)?.id ?? null);
   effect(() => {
     writeStorage(OPEN, openId.value, 'sessionStorage');
@@ -84,17 +95,18 @@ export function showLine(place: SourceLocation): void {
   tab.value = 'Code';
 }
 
+/** Edits the draft and stores it. */
 export function change(parts: Partial<SharedProgram>): void {
   const [work, program] = [openWork.peek(), draft.peek()];
   if (work && program) edit(work, { ...program, ...parts });
 }
 
-/** The works whose latest code the browser has refused, and that are in no file either. */
+/** The works that closing the page would lose: storage is full or blocked (`refusal`), and no saved file has their code. */
 export const atRisk = computed(() =>
   refusal.value === null ? [] : works.value.filter((work) => work.isOnlyCopy.value),
 );
 
-/** Opens the next program. Set while it waits for the user to decide about code that the browser has refused. */
+/** A call that will open another program. It waits here while the user decides what to do with a draft that is at risk. */
 export const postponed = signal<(() => void) | null>(null);
 
 /** A step's code in this browser and in an opened file. Set until the student has chosen one. */
@@ -108,7 +120,7 @@ export function saveAsFile(work: Work): void {
 
 /**
  * Calls `open`, which may call `replace` or `reopen`, once the draft is stored and other tabs' work is known. If the
- * browser refuses the draft, the workbench asks the user first.
+ * browser cannot store the draft, the workbench asks the user first.
  */
 export async function whenStored(open: () => void): Promise<void> {
   await loaded;
@@ -118,9 +130,10 @@ export async function whenStored(open: () => void): Promise<void> {
   if (!mustAsk) open();
 }
 
-/** Counts the changes to another program. A new version of the open program is not one. */
+/** Counts how often the user has switched to a different program. Opening a new version does not count. */
 export const programsOpened = signal(0);
 
+/** Opens a stored work. `isNewVersion`: it is the open program again, after the user has edited it outside the page. */
 export function reopen(work: Work, isNewVersion = false): void {
   batch(() => {
     if (work !== openWork.peek() && !isNewVersion) programsOpened.value += 1;
@@ -130,10 +143,17 @@ export function reopen(work: Work, isNewVersion = false): void {
   });
 }
 
-/** Opens a program as a piece of work of its own. `isOwn`: it comes from the user's files, not from a starter or a link. */
+/**
+ * Stores `next` as a work and opens it in place of the draft, whose work stays stored.
+ * `isOwn`: `next` comes from the user's files, not from a starter or a link.
+ */
 export function replace(next: Program & Partial<SharedProgram>, isOwn = false): void {
   const before = draft.peek();
-  // People who edit elsewhere drop the same file again and again.
-  const earlier = before?.main === next.main && !before.go ? before : null;
-  reopen(add({ ...(earlier ?? UNPLAYED), typed: false, ...next }, isOwn), isOwn && earlier !== null);
+  // People who use another editor drop the same file again and again. Keep their test, seed and other settings.
+  const earlierVersion = before?.main === next.main && !before.go ? before : null;
+  const defaults = earlierVersion ?? UNPLAYED;
+
+  const work = add({ ...defaults, typed: false, ...next }, isOwn);
+  const isNewVersion = isOwn && earlierVersion !== null;
+  reopen(work, isNewVersion);
 }

@@ -166,7 +166,7 @@ export async function openProgramFile(text: string, name?: string): Promise<bool
   return true;
 }
 
-/** If the step has other code, that stays its code until the student has chosen. */
+/** Stores a file's program as the student's code for its step. Other code for that step stays until the student chooses. */
 function takeAsCodeOfStep(program: SharedProgram): void {
   const owner = ownerOfStep(program.step);
   const [here] = worksOnStep(program.step, owner);
@@ -212,7 +212,7 @@ export const openExactly = (program: SharedProgram): Promise<void> => switchTo((
 
 async function switchTo(open: () => void): Promise<void> {
   await whenStored(open);
-  // The workbench asks the question.
+  // The draft could not be stored. Show the workbench, which asks the user what to do with it.
   if (postponed.peek()) openProgram();
 }
 
@@ -267,7 +267,7 @@ export async function storeCodeOfStep(
   }
 
   const stored = add({ ...settings, main, files, typed: true }, true, owner);
-  // Otherwise the next key in the editor would make the older code the latest again.
+  // Open the stored code. Otherwise the next keystroke in the editor would make the older code the latest again.
   if (openWork.peek()?.owner === owner && stepKey(draft.peek()?.step) === stepKey(settings.step)) {
     forgetRun();
     reopen(stored);
@@ -304,7 +304,7 @@ export async function addSavedPrograms(
   return hasTwoVersions;
 }
 
-/** Otherwise the next key in the editor would make the older code the latest again. */
+/** Opens the latest code for the open step. Otherwise the next keystroke would make the older code the latest again. */
 function showLatestOfStep(): void {
   const open = openWork.peek();
   const step = draft.peek()?.step;

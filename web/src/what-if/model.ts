@@ -40,7 +40,7 @@ export interface Called<Input, Output> {
   error?: string;
 }
 
-/** Calls the model whenever `input` changes. The previous result stays until then, so nothing flickers. */
+/** Calls the model whenever `input` changes. The previous result stays until the new one arrives, so nothing flickers. */
 export function useModel<Input, Output>(
   call: (input: Input) => Promise<Refusable<Output>>,
   input: Input,

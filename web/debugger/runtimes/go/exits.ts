@@ -1,4 +1,7 @@
-/** Says why a process in Go has ended, and whether that is the Raft's bug. Each text goes on from the replica's name. */
+/**
+ * Says why a Go process ended. Each text follows the replica's name, as in "… reads standard input".
+ * An output that ends in 'unsupported' or 'harness' blames our environment or our Go code, not the student's Raft.
+ */
 import type { Output } from '../guest';
 import { MAX_MEMORY_MB } from './memory';
 import { isInHarness, placeIn, withoutTime, type OwnFolder } from './stacks';
@@ -39,7 +42,7 @@ function panicIn(printed: string, folder: OwnFolder): Output | null {
   return ['exit', `panics: ${message}`, place];
 }
 
-/** From the end of what the process has printed, and the stack of its `os.Exit` if it has called that. */
+/** `printed` is the end of the process's output. `exiting` is the stack of its call to `os.Exit`, or else empty. */
 export function exitIn(printed: string, exiting: string, folder: OwnFolder): Output {
   const panic = exiting === '' ? panicIn(printed, folder) : null;
   if (panic) return panic;

@@ -37,11 +37,13 @@ export const newId = (): string => crypto.getRandomValues(new Uint32Array(4)).jo
 
 export class Work {
   id: string;
+  /** Whether the user wrote or edited it, as opposed to an untouched starter or link. */
   isOwn: boolean;
   changedAt: number;
+  /** The random id of the page that changed it last. */
   writer: string;
   readonly owner: Owner;
-  /** Null if this version cannot read it. It can still be saved as a file. */
+  /** Null if this release cannot read the stored file. It can still be saved as a file. */
   readonly program: Signal<SharedProgram | null>;
   /** The record's file as this tab last read or wrote it; null if there was no record. */
   base: string | null;

@@ -1,6 +1,9 @@
 /**
  * All the programs that the browser stores. Each edit is written at once, and only `remove` deletes. No tab overwrites
  * code that it has not seen: if two tabs edit one program, the second one's version gets a record of its own.
+ *
+ * A `Work` is a program in this tab's memory, and a record is its copy in IndexedDB. A backup is an emergency copy in
+ * `localStorage`. A step is a coding exercise. An owner is a student, alone or within one assignment.
  */
 import { askForPersistence } from '../../../src/state/browser/persistence';
 import { batch, signal } from '@preact/signals';
@@ -29,9 +32,10 @@ export const works = signal<readonly Work[]>([]);
 /** The work in this tab's editor. */
 export const openWork = signal<Work | null>(null);
 
-/** Why the browser does not store, if its last answer was no. */
+/** Why the database last failed. Null again after a successful write. */
 export const refusal = signal<'full' | 'unavailable' | null>(null);
 
+/** Sorts the works and publishes them in `works`. */
 function list(all: readonly Work[] = works.peek()): void {
   works.value = all.toSorted((one, other) => other.changedAt - one.changedAt);
 }
@@ -57,7 +61,7 @@ function enqueue(job: () => Promise<void>): Promise<boolean> {
 let nextFlush: Promise<boolean> | undefined;
 let removeOldPrograms: (() => void) | undefined;
 
-/** Writes what has changed. Keys that are typed during a write share the next one. */
+/** Writes what has changed. All keystrokes during one write share the next write. */
 export function flush(): Promise<boolean> {
   return (nextFlush ??= enqueue(async () => {
     nextFlush = undefined;
@@ -80,7 +84,10 @@ export function flush(): Promise<boolean> {
   }));
 }
 
-/** The record to write for `mine`, given what is stored under its id. Undefined if there is nothing new to write. */
+/**
+ * The record to write for `mine`, given what is stored under its id. Undefined if there is nothing new to write.
+ * `base` is the stored file as this tab last saw it. If both tabs changed the code since, `mine` gets a new id.
+ */
 function resolved(mine: WorkRecord, base: string | null, stored?: WorkRecord): WorkRecord | undefined {
   if (!stored) return mine;
   // A backup can be older or newer than the last write of its page.
@@ -155,6 +162,7 @@ export async function load(): Promise<Work | undefined> {
 
 const isTaken = (id: string): boolean => works.peek().some((work) => work.id === id);
 
+/** Turns the programs that release 0.1 kept in `localStorage` into works. Returns the one that was open. */
 function migrate(): Work | undefined {
   const { programs, remove } = oldPrograms();
   const first = now() + programs.length;
@@ -235,7 +243,7 @@ export function add(program: SharedProgram, isOwn = false, owner = ownerOfStep(p
   if (work) {
     const typed = work.program.peek()!.typed === true || program.typed === true;
     if (isOwn) [work.isOwn, work.changedAt] = [true, now()];
-    // `open` goes on building it.
+    // Keep a Go program's origin, so that the `open` command goes on building it.
     const { go } = work.program.peek()!;
     const withOrigin =
       go?.origin !== undefined && program.go ? { go: { ...program.go, origin: go.origin } } : {};

@@ -7,7 +7,7 @@ export function allKeysSummary(total: number, differing: number): string {
   return `The stores are equal, with ${keys}.`;
 }
 
-/** A playback tells only of the keys that were used last, and cuts long values. So it never shows equal stores. */
+/** A playback has only the most recently used keys, and shortens long values. So this never says that the stores are equal. */
 export function recentKeysSummary(total: number, differing: number): string {
   const keys = plural(total, 'recently used key');
   const finding =

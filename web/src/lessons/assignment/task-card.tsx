@@ -1,4 +1,4 @@
-/** The card of a task that opens in the assignment's list: puzzles, or a "What if?" question. */
+/** The card of a task that opens in the assignment's list: puzzles, "You are the replica" cases, or a "What if?" question. */
 import type { ComponentChildren } from 'preact';
 import { KIND_NAMES, withPage } from '../../site/activity';
 import { ActivityFrame } from '../../site/frame';
@@ -15,7 +15,7 @@ export interface AssignmentTaskProps {
 interface CardProps extends AssignmentTaskProps {
   /** What the student works on. */
   children: ComponentChildren;
-  /** Takes the place of Next before the last puzzle. */
+  /** A button that leads to the task's next puzzle. If given, the card shows it in place of Next, which leaves the task. */
   stepButton?: ComponentChildren;
 }
 
@@ -44,7 +44,8 @@ export function AssignmentTaskCard({ id, title, task, children, stepButton }: Ca
       class="assignment-card"
       label={KIND_NAMES[kind]}
       isDone={statusOf(task).isDone}
-      // The task's row takes the focus. A new name renews the card, and must not move the focus.
+      // Leave the focus to the task's row. The card mounts again when the student enters another name, and must not
+      // pull the focus out of the name field then.
       focusKey={null}
       work={children}
     >

@@ -1,4 +1,9 @@
-/** The current student's progress on the learning path, by name. */
+/**
+ * Reads and writes the current student's progress on the learning path, and warns if the browser cannot store it.
+ *
+ * Progress is a set of stored items, such as "essay" or "last-activity". A `LearnerName` names an item, not a student.
+ * A `LearnerKey` is the storage key of that item for one student.
+ */
 import { computed, effect, untracked } from '@preact/signals';
 import { dismiss, notify } from '../browser/notices';
 import { askForPersistence } from '../browser/persistence';
@@ -7,32 +12,39 @@ import type { LearnerKey, LearnerName } from '../browser/stored-keys';
 import { saveProgress } from './progress-file';
 import { learnerKey, readLearnerKey } from './student';
 
-export const readProgress = (name: LearnerName): string | null => readWork(learnerKey(name));
+export const readProgress = (item: LearnerName): string | null => readWork(learnerKey(item));
 
-/** For what the learner has achieved. If the browser refuses it, the page says so, and asks before closing. */
+/** Stores something that a student has achieved. If the browser cannot store it, the page warns and asks before closing. */
 export function storeAchievement(key: LearnerKey, text: string): void {
   writeWork(key, text);
   askForPersistence();
 }
 
-export const writeProgress = (name: LearnerName, text: string): void =>
-  storeAchievement(learnerKey(name), text);
+/** `storeAchievement` for an item of the current student. */
+export const writeProgress = (item: LearnerName, text: string): void =>
+  storeAchievement(learnerKey(item), text);
 
-/** For what the page notes by itself, such as the last activity. Null removes it. */
-export function noteProgress(name: LearnerName, text: string | null): void {
-  writeWork(learnerKey(name), text, { asksBeforeClosing: false });
+/**
+ * Stores what the page notes by itself, such as the last activity. Losing that costs no work, so a failed write causes
+ * no warning. Null removes the item.
+ */
+export function noteProgress(item: LearnerName, text: string | null): void {
+  writeWork(learnerKey(item), text, { asksBeforeClosing: false });
+}
+
+/** Whether the warning below is about this key: its item goes into a progress file, and has no warning of its own. */
+function needsProgressWarning(key: string): boolean {
+  // `travels` says how an item goes into a progress file. It is undefined for an item that stays in this browser.
+  const travels = readLearnerKey(key)?.row.travels;
+  // A task warns about its own answer and draft.
+  return travels !== undefined && travels !== 'answer' && travels !== 'draft';
 }
 
 /** Whether some progress is neither in the browser's storage nor in a file. */
-export const isProgressUnsaved = computed(() =>
-  keysAtRisk.value.some((key) => {
-    const travels = readLearnerKey(key)?.row.travels;
-    // A task warns of its own answer and draft.
-    return travels !== undefined && travels !== 'answer' && travels !== 'draft';
-  }),
-);
+export const isProgressUnsaved = computed(() => keysAtRisk.value.some(needsProgressWarning));
 
-// The essay shows no notices, and has a warning of its own.
+// While progress is unsaved, show a notice that offers to save it as a file.
+// The essay's page shows no notices, so it has a warning of its own.
 effect(() => {
   if (!isProgressUnsaved.value) return undefined;
 

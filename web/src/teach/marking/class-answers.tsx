@@ -1,10 +1,16 @@
-/** The class's answers to each choice and number, grouped and counted. The teacher can accept one from everybody. */
+/**
+ * The class's answers to each question that asks for a choice or a number, with equal answers grouped and counted.
+ *
+ * The teacher can accept an answer, which gives full points to everybody who gave it. After editing a question, the
+ * teacher can also keep the answers from before the edit, which lets them count as they are.
+ */
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { EarlierVersion } from './earlier-version';
 import { classQuestions, setAnswerAccepted, setKept, type AnswerGroup, type ClassQuestion } from './overrule';
 import { QuestionHeading } from './question-heading';
 
+/** How many students a group lists by name. */
 const MAX_NAMED = 3;
 
 export const hasClassAnswers = (): boolean => classQuestions.value.some(({ groups }) => groups.length > 0);
@@ -24,17 +30,17 @@ export function ClassAnswers() {
 }
 
 function Question({ question }: { question: ClassQuestion }) {
-  const { column, number, item, groups, waiting } = question;
+  const { column: task, number, item: asked, groups, waiting } = question;
   const students = groups.reduce((sum, { names }) => sum + names.length, 0);
-  const version = item.earlier === undefined ? '' : `, earlier version ${item.earlier + 1}`;
+  const version = asked.earlier === undefined ? '' : `, earlier version ${asked.earlier + 1}`;
 
   return (
-    <section aria-label={`Question ${number} of ${column.title}${version}`}>
+    <section aria-label={`Question ${number} of ${task.title}${version}`}>
       <p class="quiet-text">
-        {column.title} · {plural(item.points, 'point')}
+        {task.title} · {plural(asked.points, 'point')}
       </p>
-      <QuestionHeading number={number} says={item.says} />
-      <EarlierVersion of={item} />
+      <QuestionHeading number={number} says={asked.says} />
+      <EarlierVersion of={asked} />
       {waiting.length > 0 ? (
         <p class="mark-changed">
           Answers from before your edit count once you keep them. <KeepAllButton question={question} />
@@ -50,13 +56,13 @@ function Question({ question }: { question: ClassQuestion }) {
 }
 
 function Group({ group, students }: { group: AnswerGroup; students: number }) {
-  const { item, names } = group;
-  const isKey = item.automatic_share === 1;
-  const icon = isKey || item.accepted ? 'ok' : 'fail';
-  const answer = item.answer || 'No answer';
+  const { item: given, names } = group;
+  const matchesAnswerKey = given.automatic_share === 1;
+  const icon = matchesAnswerKey || given.accepted ? 'ok' : 'fail';
+  const answer = given.answer || 'No answer';
 
   const more = names.length > MAX_NAMED ? ` and ${count(names.length - MAX_NAMED)} more` : '';
-  const label = item.accepted ? 'Undo' : 'Accept for everybody';
+  const label = given.accepted ? 'Undo' : 'Accept for everybody';
 
   return (
     <li class={`graded-item graded-item-${icon}`} style={{ '--share': names.length / students }}>
@@ -71,14 +77,14 @@ function Group({ group, students }: { group: AnswerGroup; students: number }) {
       </span>
       <span class="class-count">{plural(names.length, 'student')}</span>
       <span class="class-decision">
-        {item.accepted ? <span class="your-decision">Accepted by you</span> : null}
-        {isKey && !item.accepted ? (
+        {given.accepted ? <span class="your-decision">Accepted by you</span> : null}
+        {matchesAnswerKey && !given.accepted ? (
           <span class="quiet-text">Your key</span>
         ) : (
           <button
             class="go"
             aria-label={`${label}: ${answer}`}
-            onClick={() => setAnswerAccepted(group, !item.accepted)}
+            onClick={() => setAnswerAccepted(group, !given.accepted)}
           >
             {label}
           </button>
@@ -88,9 +94,10 @@ function Group({ group, students }: { group: AnswerGroup; students: number }) {
   );
 }
 
-export function KeepAllButton({ question: { waiting, item } }: { question: ClassQuestion }) {
+/** Keeps all answers that were given before the teacher edited the question. */
+export function KeepAllButton({ question: { waiting, item: asked } }: { question: ClassQuestion }) {
   return (
-    <button class="go" onClick={() => setKept(waiting, item.id, true)}>
+    <button class="go" onClick={() => setKept(waiting, asked.id, true)}>
       {waiting.length === 1 ? 'Keep the answer' : `Keep all ${count(waiting.length)} answers`}
     </button>
   );
