@@ -77,7 +77,7 @@ impl FailedCalls {
     }
 
     /// A wait such as `leader` has succeeded. It only watched the cluster, so a failed request or change stays.
-    pub(crate) fn end_wait(&self) {
+    pub(crate) fn clear_failed_wait(&self) {
         self.last.borrow_mut().take_if(|failed| matches!(failed.call, Call::Wait(_)));
     }
 

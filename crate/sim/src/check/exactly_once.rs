@@ -37,7 +37,7 @@ impl Effects {
         Some(*first)
     }
 
-    /// Drops the first commands as far as they took effect before `floor`.
+    /// Drops the oldest commands, up to the first one that did not take effect before `floor`.
     pub(super) fn forget_before(&mut self, floor: LogIndex) {
         let before = |index: LogIndex| index != LogIndex::ZERO && index < floor;
         let over = self.entries.iter_from(0).take_while(|&&index| before(index)).count();

@@ -15,14 +15,17 @@ use super::setup::Setup;
 impl Cluster {
     #[inline(never)]
     pub(super) fn tune(&mut self, change: &SettingsChange) {
-        // Stored runs hash and record the order of messages apart from the other settings.
+        // `ordered` says whether links keep their messages in order. It has its own hash and its own record, because
+        // the traces of stored runs must not change.
         if let Some(ordered) = change.ordered {
             self.transport.hash.mix_bytes(write_action(&Action::Tune(change.clone())).as_bytes());
             if ordered != self.transport.network.keeps_order() {
                 self.record_notice(NoticeKind::Ordered(ordered));
                 self.transport.network.set_ordered(ordered);
             }
-            if *change == (SettingsChange { ordered: Some(ordered), ..SettingsChange::default() }) {
+
+            let only_ordered = SettingsChange { ordered: Some(ordered), ..SettingsChange::default() };
+            if *change == only_ordered {
                 return;
             }
         }
@@ -33,7 +36,9 @@ impl Cluster {
         let mut after = before.clone();
         self.changes.add(self.now, before);
         for (mut place, value) in after.places().into_iter().zip(change.values()) {
-            place.put(value.unwrap_or_default());
+            if let Some(value) = value {
+                place.put(value);
+            }
         }
 
         // Pass the new values on to each part of the cluster.
@@ -49,6 +54,8 @@ impl Cluster {
         self.tune_workload(change);
     }
 
+    /// `sync` is how long a write takes on every disk, and `sync_of` on one replica's. With `sync_blocks`, a replica does
+    /// nothing else while it waits for a write.
     fn tune_disks(&mut self, change: &SettingsChange) {
         if let Some(sync) = change.sync {
             self.replica_config.sync = sync;

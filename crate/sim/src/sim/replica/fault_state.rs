@@ -42,8 +42,8 @@ pub(in crate::sim) struct FaultState {
     pub(in crate::sim) clock: Clock,
     /// The sum of the wall clock's jumps in microseconds, whether the node sees them or not.
     pub(in crate::sim) jumped: i64,
-    /// When the timer that was running at the last clock change had been set, as a reading and as a time. After a jump
-    /// back the clock shows that reading twice, so the time cannot be computed from it.
+    /// Describes the timer that was running when the clock last changed: the clock's reading when it was set, and the
+    /// real time then. After a jump back, the clock shows that reading twice, so the time cannot be computed from it.
     pub(in crate::sim) timer_set: Option<(Micros, Micros)>,
     /// While the process is paused: the number of that incident.
     pub(in crate::sim) pause: Option<usize>,
