@@ -28,7 +28,8 @@ interface SavedLesson {
 }
 
 interface SavedExercise {
-  exercise: ForWhom;
+  /** Earlier releases saved the student's name as `tag`, so that key stays. */
+  exercise: Omit<ForWhom, 'studentName'> & { tag?: string | undefined };
   /** The student's work apart from the run, such as typed answers. */
   beside: ExerciseWork;
   /** The stored draft that this work is based on. Earlier releases had no drafts. */
@@ -68,7 +69,8 @@ function currentTask(): Saved['of'] | null {
   const base = isDraftStale(openExercise)
     ? (seenWork.get(openExercise) ?? '')
     : workOnDisk(taskOf(openExercise));
-  return { exercise: openExercise.of, beside: currentWork(), base };
+  const { studentName: tag, ...task } = openExercise.of;
+  return { exercise: { ...task, tag }, beside: currentWork(), base };
 }
 
 const stageNow = (): string => lesson.peek()?.scenario ?? stage.peek();
@@ -129,9 +131,12 @@ async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<bool
 }
 
 async function reopenExercise(saved: SavedExercise): Promise<boolean> {
-  const opened = await examine({ ask: 'open', ...saved.exercise });
+  const { tag: studentName, ...task } = saved.exercise;
+  const of: ForWhom = studentName === undefined ? task : { ...task, studentName };
+
+  const opened = await examine({ ask: 'open', ...of });
   if (!opened || isTaskOpen()) return false;
-  restoreExercise({ ...opened, of: saved.exercise }, saved.beside, saved.base ?? '');
+  restoreExercise({ ...opened, of }, saved.beside, saved.base ?? '');
   // The run may have slowed down before the exercise loaded.
   if (playControls.chosen === null) playControls.leaveToRule();
   return true;

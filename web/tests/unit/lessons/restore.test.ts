@@ -49,6 +49,21 @@ test('the run is the same, and there is no notice', async () => {
   expect(page.noticeText()).toBe('');
 });
 
+test('an exercise keeps the student’s name, under the key that every release has saved', async () => {
+  stored = stored!.replace('"exercise":"two-leaders"', '"exercise":"two-leaders","tag":"Ada"');
+  await loaded();
+  await takenUp();
+
+  const { exercise } = await import('../../../src/lessons/state/current');
+  expect(exercise.value!.of.studentName).toBe('Ada');
+
+  const { saveOnPageHide } = await import('../../../src/lessons/state/restore');
+  stored = null;
+  saveOnPageHide();
+  leaves();
+  expect(stored).toContain('"tag":"Ada"');
+});
+
 test('a notice says so if another version of the page gives a different run', async () => {
   stored = stored!.replace(/"hash":"[0-9a-f]+"/, '"hash":"0"');
   await loaded();

@@ -66,7 +66,7 @@ test('errors are reported with their place', () => {
     ['[1 2)', 'line 1, column 1: no ] closes this ['],
     ['{:a}', 'line 1, column 1: a key in this map has no value'],
     ['1 "x', 'line 1, column 3: this quote is never closed'],
-    ['#student-name', 'line 1, column 5: a value is missing'],
+    ['#tag', 'line 1, column 5: a value is missing'],
     ['['.repeat(100_000), 'more than 200 brackets are open here'],
   ] as const) {
     expect(() => values(text), text.slice(0, 9)).toThrow(said);
