@@ -419,7 +419,7 @@ test.each([
 );
 
 test('a changed task leaves the total blank until the teacher accepts it, but an ungraded one always does', () => {
-  const assignedTasks = ['assignedTasks', 'other'];
+  const assignedTasks = ['set', 'other'];
   const withOther = (verdict: Result['verdict']): Result[] => [
     puzzles('a', 'Ann', 1),
     { ...unjudged('b', 'why'), studentName: 'Ann', exercise: 'other', verdict },

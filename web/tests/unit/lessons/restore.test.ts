@@ -50,7 +50,7 @@ test('the run is the same, and there is no notice', async () => {
 });
 
 test('an exercise keeps the student’s name, under the key that every release has saved', async () => {
-  stored = stored!.replace('"exercise":"two-leaders"', '"exercise":"two-leaders","tag":"Ada"');
+  stored = stored!.replace('"tag":""', '"tag":"Ada"');
   await loaded();
   await takenUp();
 

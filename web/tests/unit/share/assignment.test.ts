@@ -46,8 +46,8 @@ describe('an assignment', () => {
     expect(readAssignmentFile(sorted)).toEqual(ASSIGNMENT);
     for (const text of [file, sorted]) {
       expect([text, text.slice(0, 60)].map(kindOf), 'also where only its beginning is there').toEqual([
-        'course',
-        'course',
+        'assignment',
+        'assignment',
       ]);
     }
   });
