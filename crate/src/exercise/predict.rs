@@ -124,10 +124,10 @@ mod tests {
             "questions": [{ "id": "x", "says": "What is x?", "answer": "S1.store[\"x\"]", "at_ms": 20 }] }"#;
         let met = |answers: &str| {
             let question = format!(
-                r#"{{ "ask": "hand_in", "exercise": {}, "tag": "ada", "answers": [{answers}] }}"#,
+                r#"{{ "ask": "submission", "exercise": {}, "studentName": "ada", "answers": [{answers}] }}"#,
                 crate::json::to_json(exercise)
             );
-            let text = crate::exercise::answer(&question, &mut None).expect("it can be handed in");
+            let text = crate::exercise::answer(&question, &mut None).expect("it can be submitted");
             let text: String = serde_json::from_str(&text).expect("it is a text");
             judge(&|_: &str| Exercise::read(exercise).ok(), &text, &Salt::new("")).parts[0].met
         };

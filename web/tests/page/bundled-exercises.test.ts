@@ -148,7 +148,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await card.getByLabel("last index of S5's log").fill('3');
   const save = card.getByRole('button', { name: 'Save submission' });
   await expect
-    .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
+    .poll(() => save.isDisabled(), { message: 'what can still be changed is not submitted' })
     .toBe(true);
   await goOn.click();
   await submits(she, 'ada', /: solved, who-wins of ada/);

@@ -6,7 +6,7 @@ use tsify::Tsify;
 use crate::cs3700::{self, Figure, Report};
 use crate::raft::Micros;
 
-/// The result of one course test with one seed.
+/// The result of one CS 3700 test with one seed.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 #[tsify(missing_as_null)]

@@ -28,7 +28,7 @@ export interface TimedAction {
 
 export type TuneSwitch = TuneView['switches'][number];
 
-/** Settings as handed in. */
+/** Settings as submitted. */
 export type Tuned = { election_timeout_ms: [number, number]; heartbeat_ms: number } & {
     [name in TuneSwitch]?: boolean;
 };

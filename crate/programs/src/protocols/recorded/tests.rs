@@ -35,7 +35,7 @@ struct Peer {
 }
 
 #[derive(Clone)]
-struct Tape {
+struct RecordingBuilder {
     lines: Vec<Value>,
     at: u64,
     group: u32,
@@ -44,13 +44,13 @@ struct Tape {
     counter: u32,
 }
 
-impl Tape {
+impl RecordingBuilder {
     /// Peer 0 leads term 1, and all have applied the command 101 at index 1.
     fn new() -> Self {
-        let mut tape =
+        let mut builder =
             Self { lines: vec![json!({"recording": 1})], at: 0, group: 0, peers: Vec::new(), counter: 0 };
-        tape.add_group(0);
-        tape
+        builder.add_group(0);
+        builder
     }
 
     fn add_group(&mut self, id: u32) {
@@ -174,10 +174,10 @@ impl Tape {
             json!({"call": {"to": candidate, "method": "RequestVote", "args": args, "place": ELECTS}}),
         );
         for &voter in voters {
-            self.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": true}), |tape| {
-                tape.peers[voter] =
-                    Peer { term, vote: candidate as i64, leads: false, ..tape.peers[voter].clone() };
-                tape.state(voter, VOTES);
+            self.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": true}), |builder| {
+                builder.peers[voter] =
+                    Peer { term, vote: candidate as i64, leads: false, ..builder.peers[voter].clone() };
+                builder.state(voter, VOTES);
             });
         }
     }
@@ -196,9 +196,9 @@ impl Tape {
         let Peer { term, log, .. } = self.peers[leader].clone();
         let command = log.last().map(|(_, command)| command.clone());
         let args = json!({"numbers": {"term": term, "prevlogindex": 0}, "flags": {}, "command": command});
-        self.call([leader, follower], "AppendEntries", &args, &json!({"success": true}), |tape| {
-            tape.peers[follower] = Peer { term, log, leads: false, ..tape.peers[follower].clone() };
-            tape.state(follower, STORES);
+        self.call([leader, follower], "AppendEntries", &args, &json!({"success": true}), |builder| {
+            builder.peers[follower] = Peer { term, log, leads: false, ..builder.peers[follower].clone() };
+            builder.state(follower, STORES);
         });
     }
 
@@ -260,22 +260,22 @@ fn reports(explanation: &TestExplanation) -> Vec<(&str, bool, i32)> {
 }
 
 /// Peer 0 commits entry 2 alone, and the next leader commits another one.
-fn commit_without_majority() -> Tape {
-    let mut tape = Tape::new();
-    tape.connect(0, false);
-    tape.append(0, "102");
-    tape.commit(0, 2);
-    tape.wait(500);
-    tape.elect(1, &[2]);
-    tape.append(1, "103");
-    tape.replicate(1, 2);
-    tape.commit(1, 2);
-    tape
+fn commit_without_majority() -> RecordingBuilder {
+    let mut builder = RecordingBuilder::new();
+    builder.connect(0, false);
+    builder.append(0, "102");
+    builder.commit(0, 2);
+    builder.wait(500);
+    builder.elect(1, &[2]);
+    builder.append(1, "103");
+    builder.replicate(1, 2);
+    builder.commit(1, 2);
+    builder
 }
 
 #[test]
 fn a_correct_run_breaks_no_rule_and_all_rules_are_checked() {
-    let (explanation, playback) = explain(&Tape::new().bytes(), None, 7);
+    let (explanation, playback) = explain(&RecordingBuilder::new().bytes(), None, 7);
     assert_eq!(reports(&explanation), []);
     assert_eq!(explanation.summary, ["Raft followed all the rules that were checked."]);
     assert_eq!(explanation.not_checked, [""; 0]);
@@ -286,16 +286,16 @@ fn a_correct_run_breaks_no_rule_and_all_rules_are_checked() {
 #[test]
 fn the_evidence_on_an_election_is_from_the_term_that_the_finding_names() {
     // The same line has rightly made peer 0 the leader of term 1.
-    let mut tape = Tape::new();
-    tape.wait(500);
-    tape.elect(1, &[0, 2]);
-    tape.wait(500);
-    tape.peers[0] = Peer { term: 3, vote: 0, ..tape.peers[0].clone() };
-    tape.state(0, VOTES);
-    tape.wait(500);
-    tape.peers[0].leads = true;
-    tape.state(0, ELECTS);
-    let explanation = tape.fail("term 3 has 2 (>1) leaders");
+    let mut builder = RecordingBuilder::new();
+    builder.wait(500);
+    builder.elect(1, &[0, 2]);
+    builder.wait(500);
+    builder.peers[0] = Peer { term: 3, vote: 0, ..builder.peers[0].clone() };
+    builder.state(0, VOTES);
+    builder.wait(500);
+    builder.peers[0].leads = true;
+    builder.state(0, ELECTS);
+    let explanation = builder.fail("term 3 has 2 (>1) leaders");
     let report = &explanation.reports[0].report;
     assert!(report.headline.contains("leads term 3 with votes from 1 of 3"), "{}", report.headline);
     let facts = report.excerpts[0].facts.join(" ");
@@ -317,18 +317,18 @@ fn a_broken_rule_is_linked_by_the_index_in_the_message() {
 #[test]
 fn a_report_compares_the_same_two_peers_as_the_test() {
     for compared in [0, 1] {
-        let mut tape = Tape::new();
-        tape.append(0, "102");
-        tape.replicate(0, 1);
-        tape.commit(0, 2);
-        tape.commit(1, 2);
+        let mut builder = RecordingBuilder::new();
+        builder.append(0, "102");
+        builder.replicate(0, 1);
+        builder.commit(0, 2);
+        builder.commit(1, 2);
 
-        tape.elect(2, &[]);
-        tape.append(2, "103");
-        tape.commit(2, 2);
+        builder.elect(2, &[]);
+        builder.append(2, "103");
+        builder.commit(2, 2);
 
         let explanation =
-            tape.fail(&format!("apply error: commit index=2 server=2 103 != server={compared} 102"));
+            builder.fail(&format!("apply error: commit index=2 server=2 103 != server={compared} 102"));
         let link = &explanation.reports[0].link;
         assert!(link.contains(&format!("where Peer {compared} has applied")), "{link}");
     }
@@ -336,27 +336,27 @@ fn a_report_compares_the_same_two_peers_as_the_test() {
 
 #[test]
 fn the_removal_of_an_earlier_entry_at_that_index_is_not_the_cause() {
-    let mut tape = Tape::new();
-    tape.append(0, "102");
-    tape.replicate(0, 1);
-    tape.peers[1].log.pop();
-    tape.state(1, BACKS_UP);
+    let mut builder = RecordingBuilder::new();
+    builder.append(0, "102");
+    builder.replicate(0, 1);
+    builder.peers[1].log.pop();
+    builder.state(1, BACKS_UP);
 
-    tape.elect(2, &[1]);
-    tape.append(2, "103");
-    tape.replicate(2, 1);
-    tape.commit(2, 2);
-    tape.peers[1].log.pop();
-    tape.state(1, STORES);
+    builder.elect(2, &[1]);
+    builder.append(2, "103");
+    builder.replicate(2, 1);
+    builder.commit(2, 2);
+    builder.peers[1].log.pop();
+    builder.state(1, STORES);
 
-    tape.peers[0].term = 2;
-    tape.elect(0, &[1]);
-    tape.append(0, "104");
-    tape.replicate(0, 1);
-    tape.peers[0].commit = 3;
-    tape.state(0, COMMITS);
-    tape.apply(0, 2);
-    let explanation = tape.fail("apply error: commit index=2 server=0 102 != server=2 103");
+    builder.peers[0].term = 2;
+    builder.elect(0, &[1]);
+    builder.append(0, "104");
+    builder.replicate(0, 1);
+    builder.peers[0].commit = 3;
+    builder.state(0, COMMITS);
+    builder.apply(0, 2);
+    let explanation = builder.fail("apply error: commit index=2 server=0 102 != server=2 103");
     assert_eq!(reports(&explanation), [("Entry removed", true, STORES)]);
 }
 
@@ -369,14 +369,14 @@ fn a_broken_rule_at_another_index_is_not_linked() {
 
 #[test]
 fn the_linked_rule_comes_before_an_earlier_one_without_a_link() {
-    let mut tape = Tape::new();
-    tape.elect(0, &[]);
-    tape.elect(0, &[1, 2]);
-    tape.append(0, "102");
-    tape.append(0, "103");
-    tape.replicate(0, 1);
-    tape.commit(1, 3);
-    let explanation = tape.fail("apply error: server 1 apply out of order, expected index 2, got 3");
+    let mut builder = RecordingBuilder::new();
+    builder.elect(0, &[]);
+    builder.elect(0, &[1, 2]);
+    builder.append(0, "102");
+    builder.append(0, "103");
+    builder.replicate(0, 1);
+    builder.commit(1, 3);
+    let explanation = builder.fail("apply error: server 1 apply out of order, expected index 2, got 3");
     assert_eq!(
         reports(&explanation),
         [("Applied out of order", true, APPLIES), ("No majority", false, ELECTS)]
@@ -385,10 +385,10 @@ fn the_linked_rule_comes_before_an_earlier_one_without_a_link() {
 
 #[test]
 fn two_leaders_are_linked_to_the_election_of_their_term() {
-    let mut tape = Tape::new();
-    tape.elect(1, &[]);
-    tape.elect(2, &[0]);
-    let explanation = tape.fail("term 2 has 2 (>1) leaders");
+    let mut builder = RecordingBuilder::new();
+    builder.elect(1, &[]);
+    builder.elect(2, &[0]);
+    let explanation = builder.fail("term 2 has 2 (>1) leaders");
     assert_eq!(reports(&explanation), [("No majority", true, ELECTS)]);
     assert!(explanation.reports[0].link.contains("the election of term 2"));
 }
@@ -396,10 +396,10 @@ fn two_leaders_are_linked_to_the_election_of_their_term() {
 #[test]
 fn a_second_vote_is_only_the_cause_if_its_term_gets_two_leaders() {
     let message = "apply error: commit index=2 server=2 103 != server=1 102";
-    let mut tape = Tape::new();
-    tape.elect(1, &[0]);
+    let mut builder = RecordingBuilder::new();
+    builder.elect(1, &[0]);
 
-    let mut both_lead = tape.clone();
+    let mut both_lead = builder.clone();
     both_lead.elect(2, &[0]);
     for (leader, command) in [(1, "102"), (2, "103")] {
         both_lead.append(leader, command);
@@ -408,62 +408,62 @@ fn a_second_vote_is_only_the_cause_if_its_term_gets_two_leaders() {
     assert_eq!(reports(&both_lead.fail(message))[0], ("Two votes", true, VOTES));
 
     // Peer 2 gets the second vote, but only leads the next term.
-    tape.collect_votes(2, &[0]);
-    tape.append(1, "102");
-    tape.commit(1, 2);
-    tape.elect(2, &[0]);
-    tape.append(2, "103");
-    tape.replicate(2, 0);
-    tape.commit(2, 2);
-    assert_eq!(reports(&tape.fail(message))[0], ("Commit without a majority", true, COMMITS));
+    builder.collect_votes(2, &[0]);
+    builder.append(1, "102");
+    builder.commit(1, 2);
+    builder.elect(2, &[0]);
+    builder.append(2, "103");
+    builder.replicate(2, 0);
+    builder.commit(2, 2);
+    assert_eq!(reports(&builder.fail(message))[0], ("Commit without a majority", true, COMMITS));
 }
 
 #[test]
 fn a_killed_instance_is_ignored_and_its_successor_is_checked() {
-    let mut tape = Tape::new();
-    tape.add_of(1, json!({"killed": {}}));
-    tape.elect(1, &[]);
-    assert_eq!(reports(&explain(&tape.bytes(), None, 100).0), []);
+    let mut builder = RecordingBuilder::new();
+    builder.add_of(1, json!({"killed": {}}));
+    builder.elect(1, &[]);
+    assert_eq!(reports(&explain(&builder.bytes(), None, 100).0), []);
 
-    tape.peers[1] = Peer { vote: -1, ..Peer::default() };
-    tape.start(1);
-    assert_eq!(reports(&explain(&tape.bytes(), None, 100).0), [("Term forgotten", false, VOTES)]);
+    builder.peers[1] = Peer { vote: -1, ..Peer::default() };
+    builder.start(1);
+    assert_eq!(reports(&explain(&builder.bytes(), None, 100).0), [("Term forgotten", false, VOTES)]);
 }
 
 #[test]
 fn a_late_message_of_a_killed_instance_explains_the_failure() {
-    let mut tape = Tape::new();
-    tape.add_of(1, json!({"killed": {}}));
-    tape.add_of(1, json!({"lateApply": {"index": 2, "text": "102"}}));
+    let mut builder = RecordingBuilder::new();
+    builder.add_of(1, json!({"killed": {}}));
+    builder.add_of(1, json!({"lateApply": {"index": 2, "text": "102"}}));
 
-    let summary = tape.clone().fail("apply error: server 1 apply out of order 2").summary.concat();
+    let summary = builder.clone().fail("apply error: server 1 apply out of order 2").summary.concat();
     assert!(summary.contains("Check killed()") && !summary.contains("None of the checks"), "{summary}");
-    let summary = tape.fail("apply error: server 1 apply out of order 5").summary.concat();
+    let summary = builder.fail("apply error: server 1 apply out of order 5").summary.concat();
     assert!(!summary.contains("Check killed()") && summary.contains("None of the checks"), "{summary}");
 }
 
 /// Peer 1 restarts from a snapshot with index 1, may save the leader's one with index 3, and then applies an entry.
 fn first_apply_after_restart(installs_snapshot: bool, index: i64) -> String {
-    let mut tape = Tape::new();
+    let mut builder = RecordingBuilder::new();
     for command in ["102", "103", "104"] {
-        tape.append(0, command);
+        builder.append(0, command);
     }
-    tape.replicate(0, 1);
-    tape.report(1, json!({"saved": {"snapshot": 1, "place": STORES}}));
-    tape.add_of(1, json!({"killed": {}}));
-    tape.start_from(1, 1);
-    tape.report(1, json!({"made": {"assignments": [["log", LOCKS]]}}));
+    builder.replicate(0, 1);
+    builder.report(1, json!({"saved": {"snapshot": 1, "place": STORES}}));
+    builder.add_of(1, json!({"killed": {}}));
+    builder.start_from(1, 1);
+    builder.report(1, json!({"made": {"assignments": [["log", LOCKS]]}}));
 
     if installs_snapshot {
         let args = json!({"numbers": {"term": 1, "lastincludedindex": 3}, "flags": {}});
-        tape.call([0, 1], "InstallSnapshot", &args, &json!({}), |tape| {
-            tape.report(1, json!({"saved": {"snapshot": 3, "place": STORES}}));
+        builder.call([0, 1], "InstallSnapshot", &args, &json!({}), |builder| {
+            builder.report(1, json!({"saved": {"snapshot": 3, "place": STORES}}));
         });
     }
-    tape.wait(40);
-    tape.apply(1, index);
+    builder.wait(40);
+    builder.apply(1, index);
 
-    let explanation = tape.fail(&format!("apply error: server 1 apply out of order {index}"));
+    let explanation = builder.fail(&format!("apply error: server 1 apply out of order {index}"));
     assert_eq!(reports(&explanation)[0], ("Applied out of order", true, APPLIES));
     serde_json::to_string(&explanation.reports[0].report).unwrap()
 }
@@ -487,22 +487,23 @@ fn a_restart_explains_the_first_apply_only_until_a_snapshot_is_installed() {
 #[test]
 fn a_service_may_ignore_an_old_snapshot_but_the_tester_does_not() {
     for (has_service, index, is_bug) in [(true, 3, false), (true, 4, true), (false, 3, true)] {
-        let mut tape = Tape::new();
+        let mut builder = RecordingBuilder::new();
         if has_service {
-            tape.add(json!({"request": {"call": 900, "method": "KV.Get", "server": "s", "group": 0, "peer": 0, "args": {}}}));
+            builder.add(json!({"request": {"call": 900, "method": "KV.Get", "server": "s", "group": 0, "peer": 0, "args": {}}}));
         }
         for command in ["102", "103", "104"] {
-            tape.append(0, command);
+            builder.append(0, command);
         }
-        tape.replicate(0, 1);
-        tape.commit(1, 2);
+        builder.replicate(0, 1);
+        builder.commit(1, 2);
 
         for returned in [false, true] {
-            tape.report(0, json!({"snapshot": {"index": 1, "returned": returned}}));
+            builder.report(0, json!({"snapshot": {"index": 1, "returned": returned}}));
         }
-        tape.report(1, json!({"installed": {"index": 1, "holds": 1, "wasAsked": false, "place": APPLIES}}));
-        tape.apply(1, index);
-        let explanation = tape.fail("something else");
+        builder
+            .report(1, json!({"installed": {"index": 1, "holds": 1, "wasAsked": false, "place": APPLIES}}));
+        builder.apply(1, index);
+        let explanation = builder.fail("something else");
 
         let expected = is_bug.then_some(("Applied out of order", false, APPLIES));
         assert_eq!(reports(&explanation), Vec::from_iter(expected));
@@ -513,17 +514,17 @@ fn a_service_may_ignore_an_old_snapshot_but_the_tester_does_not() {
 
 #[test]
 fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
-    tape.append(0, "104");
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
+    builder.append(0, "104");
     for previous in (10..110).rev() {
-        tape.reject(0, 2, previous);
+        builder.reject(0, 2, previous);
         let tracks =
             json!({"index": "next", "peer": 2, "value": previous, "unreported": 0, "place": BACKS_UP});
-        tape.report(0, json!({"tracks": tracks}));
-        tape.wait(100);
+        builder.report(0, json!({"tracks": tracks}));
+        builder.wait(100);
     }
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, BACKS_UP)]);
     assert_eq!(explanation.cause, Some(super::culprits::FailureCause::Unknown));
     assert!(explanation.reports[0].report.headline.contains("one entry"));
@@ -535,35 +536,35 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
 
 #[test]
 fn a_line_that_clears_next_index_before_it_is_filled_does_not_lower_it() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
-    tape.append(0, "104");
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
+    builder.append(0, "104");
     for previous in (10..110).rev() {
         for value in [110, 0, 111].into_iter().filter(|_| previous == 12) {
             let tracks =
                 json!({"index": "next", "peer": 2, "value": value, "unreported": 0, "place": BACKS_UP});
-            tape.report(0, json!({"tracks": tracks}));
+            builder.report(0, json!({"tracks": tracks}));
         }
-        tape.reject(0, 2, previous);
-        tape.wait(100);
+        builder.reject(0, 2, previous);
+        builder.wait(100);
     }
 
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_ne!(reports(&explanation)[0].2, BACKS_UP);
 }
 
 #[test]
 fn repeated_requests_are_only_said_to_share_the_fields_that_were_compared() {
-    let mut tape = Tape::new();
-    tape.connect(1, false);
-    tape.wait(20_000);
-    tape.append(0, "104");
+    let mut builder = RecordingBuilder::new();
+    builder.connect(1, false);
+    builder.wait(20_000);
+    builder.append(0, "104");
     for _ in 0..100 {
-        tape.reject(0, 2, 5);
-        tape.wait(100);
+        builder.reject(0, 2, 5);
+        builder.wait(100);
     }
 
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
     let headline = &explanation.reports[0].report.headline;
     assert!(headline.contains("times (always with prevlogindex 5, term 1)"), "{headline}");
 }
@@ -571,7 +572,9 @@ fn repeated_requests_are_only_said_to_share_the_fields_that_were_compared() {
 #[test]
 fn only_a_narrow_miss_of_the_speed_limit_is_called_one() {
     let margin = |time: &str| {
-        Tape::new().fail(&format!("Operations completed too slowly {time}/op > 33.333333ms/op")).margin
+        RecordingBuilder::new()
+            .fail(&format!("Operations completed too slowly {time}/op > 33.333333ms/op"))
+            .margin
     };
 
     assert!(margin("33.57ms").unwrap().contains("by only 0.7%"));
@@ -580,22 +583,22 @@ fn only_a_narrow_miss_of_the_speed_limit_is_called_one() {
 
 #[test]
 fn a_raft_without_an_applier_is_not_shown_the_line_that_sends_entries() {
-    let mut tape = Tape::new();
-    tape.lines.retain(|line| line["report"]["applied"].is_null());
-    tape.wait(20_000);
-    tape.append(0, "104");
+    let mut builder = RecordingBuilder::new();
+    builder.lines.retain(|line| line["report"]["applied"].is_null());
+    builder.wait(20_000);
+    builder.append(0, "104");
 
-    let command = tape.peers[0].log[1].1.clone();
+    let command = builder.peers[0].log[1].1.clone();
     for round in 0..20 {
         let numbers = json!({"term": 1, "leadercommit": if round == 0 { 1 } else { 2 }});
         let args = json!({"numbers": numbers, "flags": {}, "command": command});
         for follower in [1, 2] {
-            tape.call([0, follower], "AppendEntries", &args, &json!({"success": true}), |_| {});
+            builder.call([0, follower], "AppendEntries", &args, &json!({"success": true}), |_| {});
         }
-        tape.wait(100);
+        builder.wait(100);
     }
 
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, 0)]);
     assert!(explanation.reports[0].report.headline.contains("the commit index in its messages increases"));
     assert!(!explanation.reports[0].link.contains("the line shown"));
@@ -603,30 +606,30 @@ fn a_raft_without_an_applier_is_not_shown_the_line_that_sends_entries() {
 
 #[test]
 fn another_value_at_the_index_is_not_reported_as_nothing_applied() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
-    tape.append(0, "104");
-    tape.replicate(0, 1);
-    tape.report(0, json!({"applied": {"index": 2, "command": "{Term:1 Command:104}", "place": APPLIES}}));
-    tape.wait(10_000);
-    let summary = tape.fail("one(104) failed to reach agreement").summary.concat();
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
+    builder.append(0, "104");
+    builder.replicate(0, 1);
+    builder.report(0, json!({"applied": {"index": 2, "command": "{Term:1 Command:104}", "place": APPLIES}}));
+    builder.wait(10_000);
+    let summary = builder.fail("one(104) failed to reach agreement").summary.concat();
     assert!(summary.contains("But something else was applied as index 2."), "{summary}");
 }
 
 #[test]
 fn a_repair_that_ends_too_late_is_not_blamed_on_the_consistency_check() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
     for _ in 0..95 {
-        tape.append(0, "103");
+        builder.append(0, "103");
     }
-    tape.append(0, "104");
+    builder.append(0, "104");
     for previous in (2..95).rev().step_by(3) {
-        tape.reject(0, 1, previous);
-        tape.wait(310);
+        builder.reject(0, 1, previous);
+        builder.wait(310);
     }
-    tape.replicate(0, 1);
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    builder.replicate(0, 1);
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, SENDS)]);
     let report = serde_json::to_string(&explanation.reports[0].report).unwrap();
     assert!(report.contains("Peer 1 rejects 31 AppendEntries"), "{report}");
@@ -635,43 +638,43 @@ fn a_repair_that_ends_too_late_is_not_blamed_on_the_consistency_check() {
 
 #[test]
 fn heartbeats_that_check_nothing_do_not_hide_a_leader_that_never_backs_up() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
-    tape.append(0, "104");
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
+    builder.append(0, "104");
     let heartbeat = json!({"numbers": {"term": 1, "prevlogindex": -1}, "flags": {}});
     for _ in 0..100 {
-        tape.reject(0, 2, 7);
-        tape.call([0, 2], "AppendEntries", &heartbeat, &json!({"success": true}), |_| {});
-        tape.wait(100);
+        builder.reject(0, 2, 7);
+        builder.call([0, 2], "AppendEntries", &heartbeat, &json!({"success": true}), |_| {});
+        builder.wait(100);
     }
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, SENDS)]);
     assert!(explanation.reports[0].report.headline.contains("Peer 2"));
 }
 
 #[test]
 fn a_needless_election_explains_a_command_that_is_not_retried() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
-    tape.append(0, "104");
-    tape.reject(0, 1, 1);
-    tape.wait(1_500);
-    tape.elect(1, &[2]);
-    tape.wait(500);
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
+    builder.append(0, "104");
+    builder.reject(0, 1, 1);
+    builder.wait(1_500);
+    builder.elect(1, &[2]);
+    builder.wait(500);
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, ELECTS)]);
     assert!(explanation.reports[0].report.headline.starts_with("Peer 1 starts an election"));
 }
 
 #[test]
 fn winners_that_send_nothing_are_not_reported_as_failed_elections() {
-    let mut tape = Tape::new();
-    tape.wait(20_000);
+    let mut builder = RecordingBuilder::new();
+    builder.wait(20_000);
     for round in 0..12 {
-        tape.elect(round % 3, &[(round + 1) % 3, (round + 2) % 3]);
-        tape.wait(900);
+        builder.elect(round % 3, &[(round + 1) % 3, (round + 2) % 3]);
+        builder.wait(900);
     }
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
 
     assert_eq!(reports(&explanation), [("No progress", true, ELECTS)]);
     let headline = &explanation.reports[0].report.headline;
@@ -681,27 +684,27 @@ fn winners_that_send_nothing_are_not_reported_as_failed_elections() {
 }
 
 /// A peer asks another one for its vote, and says that its entry 1 has term 0.
-fn misstate_log(tape: &mut Tape, candidate: usize, voter: usize) {
-    let term = tape.peers[candidate].term + 1;
-    tape.peers[candidate] = Peer { term, vote: candidate as i64, ..tape.peers[candidate].clone() };
-    tape.state(candidate, LOCKS);
+fn misstate_log(builder: &mut RecordingBuilder, candidate: usize, voter: usize) {
+    let term = builder.peers[candidate].term + 1;
+    builder.peers[candidate] = Peer { term, vote: candidate as i64, ..builder.peers[candidate].clone() };
+    builder.state(candidate, LOCKS);
 
     let args = json!({"numbers": {"term": term, "lastlogindex": 1, "lastlogterm": 0}, "flags": {}});
-    tape.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": false}), |tape| {
-        tape.peers[voter] = Peer { term, vote: -1, ..tape.peers[voter].clone() };
-        tape.state(voter, VOTES);
+    builder.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": false}), |builder| {
+        builder.peers[voter] = Peer { term, vote: -1, ..builder.peers[voter].clone() };
+        builder.state(voter, VOTES);
     });
 }
 
 #[test]
 fn a_wrong_request_is_shown_at_its_sender_and_not_at_the_voter() {
-    let mut tape = Tape::new();
-    tape.connect(0, false);
+    let mut builder = RecordingBuilder::new();
+    builder.connect(0, false);
     for round in 0..22 {
-        tape.wait(500);
-        misstate_log(&mut tape, 1 + round % 2, 2 - round % 2);
+        builder.wait(500);
+        misstate_log(&mut builder, 1 + round % 2, 2 - round % 2);
     }
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let explanation = builder.fail("one(104) failed to reach agreement");
 
     assert_eq!(reports(&explanation), [("No progress", true, ELECTS)]);
     let report = &explanation.reports[0].report;
@@ -713,40 +716,40 @@ fn a_wrong_request_is_shown_at_its_sender_and_not_at_the_voter() {
 #[test]
 fn a_vote_for_an_older_log_is_shown_at_the_request_if_that_deserves_it() {
     for (last_term, first_line) in [(1, VOTES), (2, ELECTS)] {
-        let mut tape = Tape::new();
-        tape.append(0, "102");
-        tape.replicate(0, 2);
-        tape.wait(500);
+        let mut builder = RecordingBuilder::new();
+        builder.append(0, "102");
+        builder.replicate(0, 2);
+        builder.wait(500);
 
-        tape.peers[1] = Peer { term: 2, vote: 1, ..tape.peers[1].clone() };
-        tape.state(1, LOCKS);
+        builder.peers[1] = Peer { term: 2, vote: 1, ..builder.peers[1].clone() };
+        builder.state(1, LOCKS);
         let args = json!({"numbers": {"term": 2, "lastlogindex": 1, "lastlogterm": last_term}, "flags": {}});
-        tape.call([1, 2], "RequestVote", &args, &json!({"votegranted": true}), |tape| {
-            tape.peers[2] = Peer { term: 2, vote: 1, ..tape.peers[2].clone() };
-            tape.state(2, VOTES);
+        builder.call([1, 2], "RequestVote", &args, &json!({"votegranted": true}), |builder| {
+            builder.peers[2] = Peer { term: 2, vote: 1, ..builder.peers[2].clone() };
+            builder.state(2, VOTES);
         });
 
-        assert_eq!(reports(&tape.fail("something else")), [("Vote for an older log", false, first_line)]);
+        assert_eq!(reports(&builder.fail("something else")), [("Vote for an older log", false, first_line)]);
     }
 }
 
 #[test]
 fn a_follower_that_obeys_an_old_leader_is_told_to_reject_it() {
-    let mut tape = Tape::new();
-    tape.append(0, "102");
-    tape.elect(1, &[2]);
-    tape.append(1, "103");
-    tape.replicate(1, 2);
-    tape.commit(1, 2);
-    tape.commit(2, 2);
-    tape.wait(500);
+    let mut builder = RecordingBuilder::new();
+    builder.append(0, "102");
+    builder.elect(1, &[2]);
+    builder.append(1, "103");
+    builder.replicate(1, 2);
+    builder.commit(1, 2);
+    builder.commit(2, 2);
+    builder.wait(500);
 
     let args = json!({"numbers": {"term": 1, "prevlogindex": 1}, "flags": {}});
-    tape.call([0, 2], "AppendEntries", &args, &json!({"success": false}), |tape| {
-        tape.peers[2].log = tape.peers[0].log.clone();
-        tape.state(2, STORES);
+    builder.call([0, 2], "AppendEntries", &args, &json!({"success": false}), |builder| {
+        builder.peers[2].log = builder.peers[0].log.clone();
+        builder.state(2, STORES);
     });
-    let explanation = tape.fail("something else");
+    let explanation = builder.fail("something else");
 
     let report = &explanation.reports[0].report;
     let intro = report.excerpts[0].intro.as_deref().unwrap_or_default();
@@ -756,29 +759,30 @@ fn a_follower_that_obeys_an_old_leader_is_told_to_reject_it() {
 
 #[test]
 fn a_leader_that_the_test_does_not_expect_is_linked_to_its_election() {
-    let mut tape = Tape::new();
-    tape.connect(1, false);
-    tape.wait(500);
-    tape.elect(1, &[]);
+    let mut builder = RecordingBuilder::new();
+    builder.connect(1, false);
+    builder.wait(500);
+    builder.elect(1, &[]);
 
     let message =
         |server| format!("expected no leader among connected servers, but {server} claims to be leader");
-    assert_eq!(reports(&tape.clone().fail(&message(1))), [("No majority", true, ELECTS)]);
-    assert_eq!(reports(&tape.fail(&message(2))), [("No majority", false, ELECTS)]);
+    assert_eq!(reports(&builder.clone().fail(&message(1))), [("No majority", true, ELECTS)]);
+    assert_eq!(reports(&builder.fail(&message(2))), [("No majority", false, ELECTS)]);
 }
 
 #[test]
 fn a_stall_does_not_show_the_state_of_a_disconnected_leader() {
-    let mut tape = Tape::new();
-    tape.connect(0, false);
+    let mut builder = RecordingBuilder::new();
+    builder.connect(0, false);
     for (candidate, voter) in [(1, 2), (2, 1)] {
-        tape.peers[candidate] = Peer { term: 2, vote: candidate as i64, ..tape.peers[candidate].clone() };
-        tape.state(candidate, ELECTS);
+        builder.peers[candidate] =
+            Peer { term: 2, vote: candidate as i64, ..builder.peers[candidate].clone() };
+        builder.state(candidate, ELECTS);
         let args = json!({"numbers": {"term": 2}, "flags": {}});
-        tape.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": false}), |_| {});
+        builder.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": false}), |_| {});
     }
-    tape.wait(10_000);
-    let explanation = tape.fail("expected one leader, got none");
+    builder.wait(10_000);
+    let explanation = builder.fail("expected one leader, got none");
 
     let report = &explanation.reports[0].report;
     assert!(report.headline.contains("every connected replica has been a candidate"), "{report:?}");
@@ -787,10 +791,10 @@ fn a_stall_does_not_show_the_state_of_a_disconnected_leader() {
 
 #[test]
 fn a_departure_in_a_passing_run_is_only_a_lead() {
-    let mut tape = Tape::new();
-    tape.wait(500);
-    misstate_log(&mut tape, 1, 2);
-    let (explanation, playback) = explain(&tape.bytes(), None, 1_000);
+    let mut builder = RecordingBuilder::new();
+    builder.wait(500);
+    misstate_log(&mut builder, 1, 2);
+    let (explanation, playback) = explain(&builder.bytes(), None, 1_000);
 
     assert_eq!(reports(&explanation), []);
     assert_eq!(explanation.summary, ["Raft followed all the rules that were checked."]);
@@ -806,32 +810,33 @@ fn the_summary_of_a_hang_only_misses_a_leader_if_it_knows_the_terms() {
     for (knows_terms, words) in
         [(true, "without a leader"), (false, "with no leader that we could recognize")]
     {
-        let mut tape = Tape::new();
+        let mut builder = RecordingBuilder::new();
         if !knows_terms {
-            for name in tape.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/term")) {
+            for name in builder.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/term"))
+            {
                 *name = "".into();
             }
         }
-        tape.connect(0, false);
-        tape.elect(1, &[]);
-        tape.peers[1].leads = false;
-        tape.state(1, ELECTS);
-        tape.wait(20_000);
-        tape.add(json!({"failed": {"how": "hang"}}));
+        builder.connect(0, false);
+        builder.elect(1, &[]);
+        builder.peers[1].leads = false;
+        builder.state(1, ELECTS);
+        builder.wait(20_000);
+        builder.add(json!({"failed": {"how": "hang"}}));
 
         let hang = TestFailure { kind: FailureKind::Hang, ..failure("") };
-        let summary = explain(&tape.bytes(), Some(hang), 1_000).0.summary.concat();
+        let summary = explain(&builder.bytes(), Some(hang), 1_000).0.summary.concat();
         assert!(summary.contains(words) && !summary.contains("until the failure"), "{summary}");
     }
 }
 
 #[test]
 fn without_a_connected_majority_nobody_is_accused() {
-    let mut tape = Tape::new();
-    tape.connect(0, false);
-    tape.connect(1, false);
-    tape.wait(11_000);
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    let mut builder = RecordingBuilder::new();
+    builder.connect(0, false);
+    builder.connect(1, false);
+    builder.wait(11_000);
+    let explanation = builder.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), []);
     assert!(explanation.summary[1].contains("10.000 s with no majority"), "{:?}", explanation.summary);
 }
@@ -839,27 +844,27 @@ fn without_a_connected_majority_nobody_is_accused() {
 #[test]
 fn a_lock_counts_only_if_it_was_held_for_long() {
     for (held_ms, expected) in [(9_000, "Deadlock"), (2_000, "Lock held too long"), (5, "No progress")] {
-        let mut tape = Tape::new();
-        tape.append(0, "104");
-        tape.wait(10_000);
-        let held = json!({"lock": "rf.mu", "since": tape.at - 1_000 * held_ms, "place": LOCKS, "sendsAt": APPLIES, "waiters": 2});
-        tape.add_of(1, json!({"held": held}));
-        let explanation = tape.fail("one(104) failed to reach agreement");
+        let mut builder = RecordingBuilder::new();
+        builder.append(0, "104");
+        builder.wait(10_000);
+        let held = json!({"lock": "rf.mu", "since": builder.at - 1_000 * held_ms, "place": LOCKS, "sendsAt": APPLIES, "waiters": 2});
+        builder.add_of(1, json!({"held": held}));
+        let explanation = builder.fail("one(104) failed to reach agreement");
         assert_eq!(explanation.reports[0].report.title, expected);
     }
 }
 
 #[test]
 fn a_blocked_send_is_not_described_by_one_that_has_finished() {
-    let mut tape = Tape::new();
-    tape.append(0, "102");
-    tape.replicate(0, 1);
-    tape.commit(1, 2);
-    let since = tape.at;
-    tape.wait(10_000);
+    let mut builder = RecordingBuilder::new();
+    builder.append(0, "102");
+    builder.replicate(0, 1);
+    builder.commit(1, 2);
+    let since = builder.at;
+    builder.wait(10_000);
     let held = json!({"lock": "rf.mu", "since": since, "place": LOCKS, "sendsAt": APPLIES, "waiters": 1});
-    tape.add_of(1, json!({"held": held}));
-    let explanation = tape.fail("one(104) failed to reach agreement");
+    builder.add_of(1, json!({"held": held}));
+    let explanation = builder.fail("one(104) failed to reach agreement");
 
     assert_eq!(reports(&explanation), [("Deadlock", true, APPLIES)]);
     let excerpt = &explanation.reports[0].report.excerpts[0];
@@ -868,43 +873,43 @@ fn a_blocked_send_is_not_described_by_one_that_has_finished() {
 
 #[test]
 fn a_panic_leads_with_its_own_line() {
-    let mut tape = commit_without_majority();
-    tape.add_of(2, json!({"failed": {"how": "panic"}}));
+    let mut builder = commit_without_majority();
+    builder.add_of(2, json!({"failed": {"how": "panic"}}));
     let place = SourceLocation { file: "raft/raft.go".into(), line: 99, function: None, callers: Vec::new() };
     let panic = TestFailure { kind: FailureKind::Panic, place: Some(place), ..failure("nil map") };
-    let (explanation, _) = explain(&tape.bytes(), Some(panic), 1_000);
+    let (explanation, _) = explain(&builder.bytes(), Some(panic), 1_000);
     assert_eq!(reports(&explanation), [("Error", true, 99), ("Commit without a majority", false, COMMITS)]);
     assert_eq!(explanation.reports[0].report.headline, "Peer 2 panics: nil map.");
 }
 
 #[test]
 fn votes_stay_recognized_after_a_leader_without_any() {
-    let mut tape = Tape::new();
-    let first_command = tape.lines.iter().position(|line| line.get("command").is_some());
-    let later = tape.lines.split_off(first_command.expect("the tape has a command"));
-    tape.connect(2, false);
-    tape.connect(2, true);
-    later.into_iter().for_each(|line| tape.add(line));
+    let mut builder = RecordingBuilder::new();
+    let first_command = builder.lines.iter().position(|line| line.get("command").is_some());
+    let later = builder.lines.split_off(first_command.expect("the builder has a command"));
+    builder.connect(2, false);
+    builder.connect(2, true);
+    later.into_iter().for_each(|line| builder.add(line));
     // `elect` would send a RequestVote, at which another early profile is kept.
-    tape.peers[1].leads = true;
-    tape.peers[1].term = 2;
-    tape.state(1, ELECTS);
-    let explanation = tape.fail("term 2 has 2 (>1) leaders");
+    builder.peers[1].leads = true;
+    builder.peers[1].term = 2;
+    builder.state(1, ELECTS);
+    let explanation = builder.fail("term 2 has 2 (>1) leaders");
     assert!(!explanation.not_checked.concat().contains("granted vote"), "{:?}", explanation.not_checked);
 }
 
 #[test]
 fn a_command_with_keys_is_a_shard_only_if_there_are_several_groups() {
     for is_sharded in [false, true] {
-        let mut tape = Tape::new();
+        let mut builder = RecordingBuilder::new();
         if is_sharded {
-            tape.add_group(1);
+            builder.add_group(1);
         }
-        tape.append(0, "102");
-        tape.add_of(0, json!({"service": {"shard": {"keys": ["a"]}}}));
-        tape.apply(0, 2);
+        builder.append(0, "102");
+        builder.add_of(0, json!({"service": {"shard": {"keys": ["a"]}}}));
+        builder.apply(0, 2);
         let mut reader = ServiceReader::default();
-        for line in &tape.lines[1..] {
+        for line in &builder.lines[1..] {
             reader.take(&mut serde_json::from_str(&line.to_string()).unwrap());
         }
         let mut deliveries = reader.log.servers.values().flat_map(|server| &server.deliveries);
@@ -915,31 +920,31 @@ fn a_command_with_keys_is_a_shard_only_if_there_are_several_groups() {
 #[test]
 fn the_shard_controller_is_not_named_after_a_server() {
     for server in ["master0", "ctrler0", "ctlr-MgDg_B63"] {
-        let mut tape = Tape::new();
-        tape.lines[1]["group"]["servers"][0] = server.into();
-        tape.add_group(1);
-        let names = Vec::from_iter(tape.fail("wrong value").groups.into_iter().map(|group| group.name));
+        let mut builder = RecordingBuilder::new();
+        builder.lines[1]["group"]["servers"][0] = server.into();
+        builder.add_group(1);
+        let names = Vec::from_iter(builder.fail("wrong value").groups.into_iter().map(|group| group.name));
         assert_eq!(names, ["the shard controller", "group 101"]);
     }
 }
 
 #[test]
 fn each_group_has_its_own_monitor_and_the_calls_on_the_key_are_listed() {
-    let mut tape = Tape::new();
-    tape.add_group(1);
+    let mut builder = RecordingBuilder::new();
+    builder.add_group(1);
     for (key, error) in [("a", "ErrWrongLeader"), ("b", "OK"), ("a", "OK")] {
-        let call = tape.next();
-        tape.add(json!({"request": {"call": call, "method": "KV.Get", "server": "s", "group": 1, "peer": 0, "args": {"Key": key}}}));
-        tape.add_of(0, json!({"response": {"call": call, "reply": {"Err": error}}}));
+        let call = builder.next();
+        builder.add(json!({"request": {"call": call, "method": "KV.Get", "server": "s", "group": 1, "peer": 0, "args": {"Key": key}}}));
+        builder.add_of(0, json!({"response": {"call": call, "reply": {"Err": error}}}));
     }
-    let kept = tape.clone().fail("Get(a): expected:\nx");
+    let kept = builder.clone().fail("Get(a): expected:\nx");
     assert!(kept.summary[0].starts_with("Raft followed all the rules that were checked, in all 2 groups."));
     let calls = kept.service_calls.expect("the message names a key");
     assert_eq!((calls.calls.len(), calls.without_effect), (1, 1));
     assert_eq!(calls.calls[0].reply.as_deref(), Some(r#"{"Err":"OK"}"#));
 
-    tape.elect(1, &[]);
-    let broken = tape.fail("Get(a): expected:\nx");
+    builder.elect(1, &[]);
+    let broken = builder.fail("Get(a): expected:\nx");
     assert!(broken.summary[0].starts_with("Raft broke its rules in group 101,"));
     assert_eq!((broken.reports[0].group, broken.reports[0].is_linked), (Some(1), false));
 }
@@ -956,16 +961,16 @@ fn a_recording_that_stops_early_links_nothing_and_says_so() {
 #[test]
 fn a_full_recording_explains_a_stall_only_if_the_test_was_already_waiting() {
     for (unrecorded_ms, expected) in [(7_000, vec![("No progress", false, SENDS)]), (60_000, vec![])] {
-        let mut tape = Tape::new();
-        tape.wait(20_000);
-        tape.append(0, "104");
+        let mut builder = RecordingBuilder::new();
+        builder.wait(20_000);
+        builder.append(0, "104");
         for _ in 0..30 {
-            tape.reject(0, 2, 7);
-            tape.wait(100);
+            builder.reject(0, 2, 7);
+            builder.wait(100);
         }
-        tape.add(json!({"cut": {"why": "it is full"}}));
-        tape.wait(unrecorded_ms);
-        let explanation = tape.fail("one(104) failed to reach agreement");
+        builder.add(json!({"cut": {"why": "it is full"}}));
+        builder.wait(unrecorded_ms);
+        let explanation = builder.fail("one(104) failed to reach agreement");
         assert_eq!(reports(&explanation), expected);
         assert!(explanation.summary[0].contains("until the recording ended at 23.0"));
     }
@@ -976,73 +981,76 @@ fn a_commit_in_a_minority_is_shown_even_if_the_log_is_not_recognized() {
     for (is_connected, expected) in
         [(false, vec![("Commit without a majority", true, APPLIES)]), (true, vec![])]
     {
-        let mut tape = Tape::new();
-        for name in tape.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/log")) {
+        let mut builder = RecordingBuilder::new();
+        for name in builder.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/log")) {
             *name = "".into();
         }
-        tape.connect(0, is_connected);
-        tape.append(0, "102");
-        tape.commit(0, 2);
-        assert_eq!(reports(&tape.fail("1 committed but no majority")), expected);
+        builder.connect(0, is_connected);
+        builder.append(0, "102");
+        builder.commit(0, 2);
+        assert_eq!(reports(&builder.fail("1 committed but no majority")), expected);
     }
 }
 
 #[test]
 fn the_log_is_recognized_in_a_test_that_never_asks_who_leads() {
-    let mut tape = commit_without_majority();
-    tape.lines.retain(|line| line.pointer("/report/polled").is_none());
-    let explanation = tape.fail("1 committed but no majority");
+    let mut builder = commit_without_majority();
+    builder.lines.retain(|line| line.pointer("/report/polled").is_none());
+    let explanation = builder.fail("1 committed but no majority");
     assert!(!explanation.not_checked.concat().contains("did not show log"), "{:?}", explanation.not_checked);
 }
 
 #[test]
 fn an_empty_snapshot_is_traced_to_the_peer_that_lost_it() {
-    let mut tape = Tape::new();
-    tape.report(0, json!({"snapshot": {"index": 1, "returned": false}}));
-    tape.report(0, json!({"saved": {"snapshot": 1, "place": COMMITS}}));
-    tape.report(0, json!({"saved": {"snapshot": 0, "place": STORES}}));
-    tape.wait(100);
-    tape.replicate(0, 1);
-    tape.report(2, json!({"installed": {"index": 1, "holds": 0, "wasAsked": false, "place": APPLIES}}));
-    assert_eq!(reports(&tape.fail("nil snapshot")), [("Snapshot lost", true, STORES)]);
+    let mut builder = RecordingBuilder::new();
+    builder.report(0, json!({"snapshot": {"index": 1, "returned": false}}));
+    builder.report(0, json!({"saved": {"snapshot": 1, "place": COMMITS}}));
+    builder.report(0, json!({"saved": {"snapshot": 0, "place": STORES}}));
+    builder.wait(100);
+    builder.replicate(0, 1);
+    builder.report(2, json!({"installed": {"index": 1, "holds": 0, "wasAsked": false, "place": APPLIES}}));
+    assert_eq!(reports(&builder.fail("nil snapshot")), [("Snapshot lost", true, STORES)]);
 }
 
 #[test]
 fn a_snapshot_that_is_ignored_after_a_restart_shows_where_the_state_was_loaded() {
-    let mut tape = Tape::new();
-    tape.start(1);
-    tape.report(1, json!({"boots": {"snapshot": 1}}));
-    tape.report(1, json!({"made": {"assignments": [["log", STORES]]}}));
-    tape.apply(1, 1);
-    let explanation = tape.fail("server 1 apply out of order, expected index 2, got 1");
+    let mut builder = RecordingBuilder::new();
+    builder.start(1);
+    builder.report(1, json!({"boots": {"snapshot": 1}}));
+    builder.report(1, json!({"made": {"assignments": [["log", STORES]]}}));
+    builder.apply(1, 1);
+    let explanation = builder.fail("server 1 apply out of order, expected index 2, got 1");
     let lines = explanation.reports[0].report.excerpts.iter().map(|excerpt| excerpt.place.line as i32);
     assert_eq!(Vec::from_iter(lines), [APPLIES, STORES]);
 }
 
 #[test]
 fn arguments_of_the_wrong_type_are_shown_at_their_call() {
-    let mut tape = Tape::new();
-    tape.add_of(2, json!({"failed": {"how": "panic"}}));
+    let mut builder = RecordingBuilder::new();
+    builder.add_of(2, json!({"failed": {"how": "panic"}}));
     let panic = TestFailure { kind: FailureKind::Panic, ..failure("reflect: Call using Args as type *Args") };
-    assert_eq!(reports(&explain(&tape.bytes(), Some(panic), 1_000).0), [("Error", true, SENDS)]);
+    assert_eq!(reports(&explain(&builder.bytes(), Some(panic), 1_000).0), [("Error", true, SENDS)]);
 }
 
 #[test]
 fn a_log_that_is_too_large_is_explained_by_the_missing_snapshot() {
-    assert!(Tape::new().fail("Log size too large").summary[1].starts_with("No peer ever saved a snapshot."));
+    assert!(
+        RecordingBuilder::new().fail("Log size too large").summary[1]
+            .starts_with("No peer ever saved a snapshot.")
+    );
 }
 
 #[test]
 fn a_long_run_keeps_the_evidence_of_a_late_bug() {
-    let mut tape = Tape::new();
+    let mut builder = RecordingBuilder::new();
     for nth in 0..2_900 {
         let command = format!("v{}", 1_000 + nth);
         let state = json!({"term": 1, "role": 2, "vote": 0, "commit": 1, "kept": 2 + nth, "added": [[1, command]], "place": SENDS});
-        tape.peers[0].log.push((1, command));
-        tape.report(0, json!({"state": state}));
+        builder.peers[0].log.push((1, command));
+        builder.report(0, json!({"state": state}));
     }
-    tape.commit(0, 2);
-    let explanation = tape.fail("1 committed but no majority");
+    builder.commit(0, 2);
+    let explanation = builder.fail("1 committed but no majority");
     assert_eq!(reports(&explanation), [("Commit without a majority", true, COMMITS)]);
     assert_eq!(explanation.reports[0].report.excerpts[0].label.as_deref(), Some("commitIndex was 1, is 2"));
     assert!(explanation.not_checked[0].contains("only recent events"));
@@ -1099,26 +1107,26 @@ fn mutate(value: &mut Value, random: &mut Random) {
 
 #[test]
 fn no_damaged_recording_causes_a_panic() {
-    let mut tape = commit_without_majority();
-    tape.report(1, json!({"snapshot": {"index": 1, "returned": false}}));
-    tape.report(1, json!({"saved": {"snapshot": 1, "place": STORES}}));
-    tape.report(2, json!({"installed": {"index": 1, "holds": 1, "wasAsked": false, "place": APPLIES}}));
-    tape.add_of(2, json!({"killed": {}}));
-    tape.start(2);
-    tape.add(json!({"request": {"call": 900, "method": "KV.Get", "server": "s", "group": 0, "peer": 0, "args": {"Key": "a"}}}));
-    tape.add(json!({"lost": {"call": 900, "what": "reply", "why": "down"}}));
+    let mut builder = commit_without_majority();
+    builder.report(1, json!({"snapshot": {"index": 1, "returned": false}}));
+    builder.report(1, json!({"saved": {"snapshot": 1, "place": STORES}}));
+    builder.report(2, json!({"installed": {"index": 1, "holds": 1, "wasAsked": false, "place": APPLIES}}));
+    builder.add_of(2, json!({"killed": {}}));
+    builder.start(2);
+    builder.add(json!({"request": {"call": 900, "method": "KV.Get", "server": "s", "group": 0, "peer": 0, "args": {"Key": "a"}}}));
+    builder.add(json!({"lost": {"call": 900, "what": "reply", "why": "down"}}));
     for previous in 0..6 {
-        tape.reject(1, 2, previous);
-        tape.wait(400);
+        builder.reject(1, 2, previous);
+        builder.wait(400);
     }
-    tape.add_of(1, json!({"held": {"lock": "mu", "since": 1, "place": LOCKS, "sendsAt": -1}}));
-    tape.add_of(1, json!({"failed": {}}));
+    builder.add_of(1, json!({"held": {"lock": "mu", "since": 1, "place": LOCKS, "sendsAt": -1}}));
+    builder.add_of(1, json!({"failed": {}}));
     let messages =
         ["commit index=2", "one(103) failed to reach agreement", "too many RPCs", "Get(a): expected", ""];
     let mut reported = 0;
     let seeds = crate::sample::sample_size(200, 60);
     for seed in 0..seeds {
-        let (mut damaged, mut random) = (tape.clone(), Random::new(seed));
+        let (mut damaged, mut random) = (builder.clone(), Random::new(seed));
         for _ in 0..=random.below(8) {
             let [one, other] = [(); 2].map(|()| 1 + random.below(damaged.lines.len() as u64 - 1) as usize);
             match random.below(6) {
