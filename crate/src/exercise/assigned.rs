@@ -146,7 +146,7 @@ pub(super) fn submission(
     done: &Json,
     name: &'static str,
 ) -> Result<String, BadInput> {
-    let refused = |why: String| BadInput::new("hand-in".into(), why);
+    let refused = |why: String| BadInput::new("submission".into(), why);
     let done = completed(exercise, done, name)?;
     let work = Work::read(&done, name, exercise)?;
     let (trace, claim) = work_of(exercise, &work, key, student).map_err(refused)?;

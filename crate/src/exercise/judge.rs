@@ -214,7 +214,7 @@ impl Judgement {
             return Ok(Vec::new());
         }
 
-        let answers = answers::read(questions, JsonCursor::root(json, "hand-in"))
+        let answers = answers::read(questions, JsonCursor::root(json, "submission"))
             .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let is_changed =
             |question: &&_| !matches!(version, Version::Same) && !answers::was_asked(question, json);
@@ -265,7 +265,7 @@ impl Judgement {
         secrets: AssignmentSecrets<'_>,
         mut version: Version,
     ) -> Result<Version, Stop> {
-        let work = Work::read(json, "hand-in", exercise)
+        let work = Work::read(json, "submission", exercise)
             .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let due = seed_of(exercise, &secrets.key, &envelope.student);
         if envelope.seed != due {

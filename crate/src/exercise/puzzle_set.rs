@@ -150,7 +150,7 @@ pub(super) fn submission_text(
 
 /// One answer for each puzzle, in order. An unanswered puzzle has `null`.
 pub(super) fn answers_in<T: DeserializeOwned>(json: &Json, count: usize) -> Result<Vec<Option<T>>, BadInput> {
-    let list = JsonCursor::root(json, "hand-in").object()?.need("answers")?;
+    let list = JsonCursor::root(json, "submission").object()?.need("answers")?;
     let answers: Vec<Option<T>> = list.derived()?;
     if answers.len() != count {
         return Err(list.error(format!("{} answers do not fit {} questions", answers.len(), count)));

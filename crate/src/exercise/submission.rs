@@ -110,7 +110,7 @@ impl Envelope {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(json: &Json) -> Result<Self, BadInput> {
-        let root = JsonCursor::root(json, "hand-in");
+        let root = JsonCursor::root(json, "submission");
         // The version comes first, since another format may have other keys.
         root.object()?.need("hand_in")?.whole(1, FORMAT)?;
         let Header { exercise, version, unordered, engine, student_name, draw, seed, claim, trace } =

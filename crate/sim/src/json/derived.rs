@@ -1,7 +1,7 @@
 //! Reads machine-written formats with serde's derives.
 //!
 //! serde's own errors have a line and a column at best. Reading from a [`JsonCursor`] gives them the places and the
-//! wording of all other refusals: `hand-in.claim[2]: 5 is not allowed: expected true or false`.
+//! wording of all other refusals: `submission.claim[2]: 5 is not allowed: expected true or false`.
 
 use std::fmt;
 

@@ -139,7 +139,7 @@ impl Questions {
             |question: &TeacherQuestion| question.id == id && answers::was_asked(question, submission);
         let Some(nth) = self.list.iter().position(is_meant) else { return Ok(None) };
 
-        let answers = answers::read(self, JsonCursor::root(submission, "hand-in"))
+        let answers = answers::read(self, JsonCursor::root(submission, "submission"))
             .map_err(|bad| Stop(SubmissionVerdict::Unreadable, bad.to_string()))?;
         let keys = self.keys_for_grading(exercise, secrets)?;
         let question = &self.list[nth];

@@ -60,10 +60,10 @@ test('a damaged submission is unreadable, and the reason names the place', () =>
   expect(judged({ added_later: 1 }).verdict).toBe('unsolved');
   expect(judged({ claim: [true, 5] })).toMatchObject({
     verdict: 'unreadable',
-    reason: 'hand-in.claim[1]: 5 is not allowed: expected true or false',
+    reason: 'submission.claim[1]: 5 is not allowed: expected true or false',
   });
   expect(judged({ tag: 'x'.repeat(201) }).reason).toBe(
-    'hand-in.tag: 201 characters are not allowed: at most 200',
+    'submission.tag: 201 characters are not allowed: at most 200',
   );
-  expect(judged({ seed: undefined }).reason).toBe('hand-in: the key "seed" is missing');
+  expect(judged({ seed: undefined }).reason).toBe('submission: the key "seed" is missing');
 });
