@@ -1,3 +1,7 @@
+/**
+ * Advances a cluster's virtual time in turns. A turn starts once the program is only waiting (see `turns.ts`). It
+ * processes events until a wait is over or `EVENTS_PER_TURN` is reached, and then lets the program continue.
+ */
 import type { Core } from '../engine/core/core';
 import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Action, Stamped } from '../engine/protocol/protocol';
@@ -16,6 +20,9 @@ const MAX_EVENTS = 10_000_000;
 /** A long wait takes several turns, so that a page stays responsive. */
 const EVENTS_PER_TURN = 10_000;
 
+/** A number that no request has. */
+const NO_REQUEST = -1;
+
 /** What ends a wait before its time is up. */
 interface Goal {
   /** The number of a request whose answer is awaited. */
@@ -25,7 +32,7 @@ interface Goal {
 }
 
 interface Acted {
-  /** The action's number, if it is a request. */
+  /** The request's number. It means nothing for other actions, and is -1 after `stop()` and 0 if no action ran. */
   request: number;
   /** Why it had no effect, if it had none. */
   refusal?: string | undefined;
@@ -96,7 +103,10 @@ export class Driver {
     }
   }
 
-  /** Runs an action now, as the page does. If it is a request, returns its number. Throws if it has no effect. */
+  /**
+   * Runs an action now, as the page does. If it is a request, returns its number. Throws if it has no effect, except
+   * after `stop()`, when it does nothing and returns -1.
+   */
   act(action: Action): number {
     const { request, refusal } = this.tryAct(action);
     if (refusal !== undefined) throw new Refused({ place: 'action', message: refusal });
@@ -107,7 +117,7 @@ export class Driver {
   tryAct(action: Action): Acted {
     this.#refuseInCondition();
     // An error would end the program from a loop in the background, which `stop` is meant to end quietly.
-    if (this.#isStopped) return { request: -1 };
+    if (this.#isStopped) return { request: NO_REQUEST };
 
     const ended = this.#endError();
     if (ended) throw ended;
@@ -118,6 +128,7 @@ export class Driver {
     }
 
     return this.read((run) => {
+      // `check_loss` rejects a link's loss setting that can hit no message. It checks no other kind of action.
       if (action.do === 'link') refusing(() => run.check_loss(action));
 
       const at = queue.stamp();
@@ -127,10 +138,12 @@ export class Driver {
       // The scenario's own requests may be due too. Ours is the last action.
       let last: Acted = { request: 0 };
       while (queue.nextTime() <= at) {
-        const { acted, events } = queue;
-        const { requests } = run.counters();
+        // Requests and events are numbered from 0, so their counts before the step are the next numbers.
+        const { acted: actionsBefore, events: nextEvent } = queue;
+        const { requests: nextRequest } = run.counters();
         this.#step();
-        if (queue.acted > acted) last = { request: requests, refusal: run.why_no_effect(events) };
+        if (queue.acted > actionsBefore)
+          last = { request: nextRequest, refusal: run.why_no_effect(nextEvent) };
       }
       return last;
     });
@@ -257,7 +270,7 @@ export class Driver {
 
     // An event answers at most one request, so it is enough to look at each client's last answer.
     for (let client = 0; client < this.#clients; client++) {
-      const waiter = this.#byRequest.get(this.#run.last_answered(client) ?? -1);
+      const waiter = this.#byRequest.get(this.#run.last_answered(client) ?? NO_REQUEST);
       if (waiter) this.#wake(waiter);
     }
 
@@ -278,7 +291,7 @@ export class Driver {
 
   #remove(waiter: Waiter): void {
     this.#waiters.remove(waiter);
-    this.#byRequest.delete(waiter.request ?? -1);
+    this.#byRequest.delete(waiter.request ?? NO_REQUEST);
     this.#withCondition.delete(waiter);
   }
 

@@ -1,4 +1,13 @@
-//! The facts that a report leads with: counts beside its excerpts, and what blocked a missing step.
+//! Adds facts from a replay to a bug report: how often each line ran, and what kept a line from running.
+//!
+//! 1. A [`ReportFocus`] says what the report is about. Each of its *excerpts* is a few source lines around one
+//!    *marked* line. It may also name a *missing step*: code that should have run.
+//! 2. [`Code::watch_report`] makes a *watch* from the focus: the *sites* (statements and conditions) to count.
+//! 3. The caller replays the run with that watch.
+//! 4. [`Code::report`] puts the *counts* (how often each site ran) beside the excerpts' lines.
+//!
+//! For example, if the missing step is a write to `commitIndex`, the report may show that the `if` around that write
+//! was always false. Outside "missing step", a *step* is one numbered event of the run, such as handling a message.
 
 use std::collections::BTreeSet;
 
@@ -13,6 +22,7 @@ use super::related::RelatedCode;
 use super::sites::{Code, SiteId, SiteKind};
 use super::words::{ask_state, ask_step};
 
+/// What a report is about: which replica and period, which lines, and what should have happened.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct ReportFocus {
@@ -20,13 +30,13 @@ pub struct ReportFocus {
     pub excerpts: Vec<Excerpt>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub missing: Option<MissingStep>,
-    /// The handler that should have taken the missing step, if that is known.
+    /// The handler that should have taken the missing step, if known. Only conditions in it and its callees are blamed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inside: Option<String>,
-    /// A function that is right to refuse its work during a stall.
+    /// A function whose conditions are never blamed, such as `Start`, which is right to refuse work during a stall.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub except: Option<String>,
-    /// Whether the excerpts mark lines that are known to have run, if only before the filter's time.
+    /// Whether the marked lines are known to have run. If one ran only before the filter's period, it gets no counts.
     #[serde(default, rename = "haveRun")]
     pub have_run: bool,
     /// Whether the excerpts only guess at a line. They are dropped if the replay finds anything better.
@@ -35,13 +45,13 @@ pub struct ReportFocus {
     /// The counts end with this step, since another message may run the same lines in the same microsecond.
     #[serde(skip)]
     pub last_step: Option<u64>,
-    /// Whether the marked line sends a refusal in that step. The report then shows what has decided it.
+    /// Whether the marked line sends a rejection in `last_step`. The report then shows the lines that led to it.
     #[serde(skip)]
     pub is_refusal: bool,
-    /// Shown if nothing blocked the missing step.
+    /// Code to show in place of the blockers, if the replay finds none.
     #[serde(default)]
     pub instead: Vec<RelatedCode>,
-    /// Shown last.
+    /// Code to show after the excerpts, for its counts.
     #[serde(default)]
     pub related: Vec<RelatedCode>,
 }
@@ -78,6 +88,7 @@ impl Code {
         excerpt
     }
 
+    /// What a replay must record: the sites around the excerpts, and those that lead to the missing step.
     pub fn watch_report(&self, focus: &ReportFocus) -> ReplayWatch {
         let targets = focus.missing.as_ref().map(|missing| self.sites_of(missing));
         let mut sites: BTreeSet<SiteId> = self.leading_to(&targets.unwrap_or_default());
@@ -106,7 +117,8 @@ impl Code {
         }
     }
 
-    /// In JavaScript, a bad index only gives `undefined`, and a later line throws.
+    /// The sites to check for a bad index: the marked line, and the earlier statements that set its variables.
+    /// Those matter because in JavaScript a bad index only gives `undefined`, and a later line throws.
     fn indexing_sites(&self, marked: SiteId) -> Vec<SiteId> {
         let site = &self.sites[marked];
         let mut all = self.on_line(&site.file, site.line);
@@ -156,9 +168,11 @@ impl Code {
         facts: ReplayFacts,
         arrange: &dyn Fn(&mut ReportFacts),
     ) -> ReportFacts {
+        // `checked` drops any facts about sites that this code does not have.
         let facts = self.checked(facts);
         let counts = Counts::new(self, self.watch_report(focus), &facts);
 
+        // Find what blocked the missing step.
         let explained = focus
             .missing
             .as_ref()
@@ -168,12 +182,14 @@ impl Code {
             blockers = counts.related(&focus.instead, None);
         }
 
+        // Add counts and values to the focus's excerpts, unless they were a guess that the blockers replace.
         let is_replaced = focus.is_guess && !blockers.is_empty();
         let mut excerpts = if is_replaced { Vec::new() } else { focus.excerpts.clone() };
         for excerpt in &mut excerpts {
             self.complete_statements(excerpt);
 
-            // Such a line ran before the filter's time, so "never" would mislead.
+            // If a line ran only before the filter's period, a count of "never" would mislead, so skip its excerpt.
+            // A label says what the marked line did, so test that line. Without a label, test its whole function.
             let is_earlier = |id: SiteId| {
                 let scope = self.function_of(id).filter(|_| excerpt.label.is_none());
                 !counts.was_active(scope.unwrap_or(id))
@@ -189,6 +205,7 @@ impl Code {
             }
         }
 
+        // Append the related code, and let the caller arrange the result.
         let mut related = counts.related(&focus.related, blockers.first().or(excerpts.last()));
         for intro in related.iter_mut().filter_map(|excerpt| excerpt.intro.as_mut()) {
             *intro = format!("{}, with the counts{}:", intro.trim_end_matches(':'), counts.scope());
@@ -199,6 +216,7 @@ impl Code {
         arrange(&mut report);
         let ReportFacts { mut excerpts, mut blockers, .. } = report;
 
+        // For a rejection, add the lines that led to it.
         if focus.is_refusal
             && let (Some(step), Some(send)) = (focus.last_step, excerpts.first_mut())
         {
@@ -206,6 +224,7 @@ impl Code {
             excerpts.extend(elsewhere);
         }
 
+        // Say what the counts cover, and suggest what to ask next.
         self.describe_counts(focus, &counts, Vec::from_iter(blockers.iter_mut().chain(&mut excerpts)));
 
         let first = blockers.iter().chain(&excerpts).find_map(|excerpt| self.worth_asking(excerpt));
@@ -238,6 +257,7 @@ impl Code {
     /// The questions that get the facts of a report which had no replay.
     pub fn questions_for(&self, focus: &ReportFocus) -> Vec<NextQuestion> {
         let missing = match &focus.missing {
+            // The sites of `FixedOrder` are all the program's loops, and only a replay can tell which one matters.
             None | Some(MissingStep::FixedOrder) => None,
             Some(step) => self.sites_of(step).pop(),
         };
@@ -250,7 +270,7 @@ impl Code {
         )
     }
 
-    /// The values are in the helper, not in the line that calls it.
+    /// The excerpt's marked site, unless that line only calls a helper: the useful values are in the helper.
     fn worth_asking(&self, excerpt: &Excerpt) -> Option<SiteId> {
         self.marked(excerpt).filter(|_| !excerpt.is_caller)
     }

@@ -34,7 +34,8 @@ pub fn read_any(text: &str) -> Result<Scenario, BadInput> {
     if is_test_file(&json) { Ok(TestFile::from_json(&json)?.scenario) } else { Scenario::from_json(&json) }
 }
 
-/// CS 3700 requires both of these keys; our format has neither.
+/// Either key marks a test file, since our format has neither. CS 3700 requires both, so a file with only one is
+/// reported as a broken test file.
 fn is_test_file(json: &Json) -> bool {
     ["lifetime", "requests"].iter().any(|key| json.get(key).is_some())
 }

@@ -1,4 +1,15 @@
 //! The bench `search`: "Find a fault" on the page, in Chromium, and classic bugs and mutants in programs, in Node.
+//!
+//! The scripts in `web/debugger/tests/bench` print one figure per line, as `PREFIX-NAME NUMBER`:
+//!
+//! - `named-`, `missed-`: the seconds spent on a planted bug, whose function the report did or did not name.
+//! - `found-`, `missed-`, `harmless-`: the outcome for a mutant. The page uses the first two for its rules.
+//! - `accused-`: 1 if the search reported a bug in a correct program, or else 0.
+//! - `ratio-`: the default search's time, divided by that of 100 schedules.
+//! - `speed-`, `build-`: the simulation's speed, and the seconds for a build.
+//!
+//! Node runs each `*-bugs.ts` directly. That script runs its `*-speed.ts`, which imports the page's sources and so
+//! must be bundled first.
 
 use std::process::Stdio;
 
@@ -34,6 +45,7 @@ pub fn run(options: &Options) -> Outcome {
     let found: Vec<f64> =
         numbers.iter().filter(|(name, _)| name.starts_with("found-")).map(|(_, seconds)| *seconds).collect();
     let in_time = found.iter().filter(|seconds| **seconds <= SEARCH_TIME_LIMIT).count();
+    // The goal is 24 rules, each turned off on its own. A count has no unit, hence the empty string.
     at_least("rules whose fault is found and shrunk within 10 s", in_time as f64, "", 24.0);
     println!("    the slowest that is found: {:.1} s", found.into_iter().fold(0.0, f64::max));
     for (name, seconds) in &numbers {
@@ -101,7 +113,9 @@ pub(super) fn bundle(path: &str) -> Outcome {
     process::run("vite", &arguments, &project::web())
 }
 
-/// The times include the start, the build and the shrinking, so the first finding comes earlier still.
+/// Checks the median time to a bug, over the bugs whose name starts with `language` (all of them for `""`), and the
+/// default search's cost on a correct program. The times include startup, building and shrinking, so they overstate
+/// the time to the first finding.
 fn first_bugs(lines: &str, language: &str, limit: f64) {
     let named = of_kind(lines, "named-").filter(|(name, _)| name.starts_with(language));
     let mut times: Vec<f64> = named.map(|(_, seconds)| seconds).collect();

@@ -7,7 +7,7 @@ import {
   rulesOff,
   searchOurs,
 } from '../../../src/grading/search-ours';
-import { oneFile, whole } from '../../../cli/arguments';
+import { oneFile, whole as wholeNumber } from '../../../cli/arguments';
 import { loadCore } from '../../../cli/core';
 import { writeText } from '../../../cli/files';
 import { print, printColored } from '../../../cli/output';
@@ -23,6 +23,7 @@ const limit = { ms: 300_000, why: 'the search was stopped: one run took more tha
 
 const WHOSE = 'Searched the built-in Raft, not your code.';
 
+/** Runs the search and returns the exit status. `stage` is the terminal's progress display, not the page's stage. */
 export async function inBuiltIn(values: SearchValues, positionals: string[], stage: Stage): Promise<number> {
   if (values.rule !== undefined && positionals.length > 0)
     throw new Failure('search takes a scenario or --rule, not both');
@@ -36,28 +37,34 @@ export async function inBuiltIn(values: SearchValues, positionals: string[], sta
   });
   const off = { rules_off: [values.rule ?? []].flat(), defences_off: [values.defence ?? []].flat() };
   const instance = await loadCore();
-  const given =
+  // Without a scenario file, make one up. Its `file` names the option to blame in an error.
+  const scenarioFile =
     positionals.length > 0
       ? await readScenario(instance, oneFile('search', 'scenario', positionals))
       : {
           file: values.defence === undefined ? '--rule' : '--defence',
           text: JSON.stringify({ replicas: 5, ...off }),
         };
-  const core = opened(instance, given);
+  const core = opened(instance, scenarioFile);
   noteRevision(core);
 
   const scenario = core.export();
-  const varies = !values['keep-cluster'] && (positionals.length === 0 || rulesOff(scenario).length > 0);
-  if (varies && positionals.length > 0) await print(`${OWN_CLUSTERS} To keep them, add --keep-cluster.\n`);
+  // Whether the search chooses its own clusters and settings. If so, `OWN_CLUSTERS` warns that it ignores the file's.
+  const variesCluster =
+    !values['keep-cluster'] && (positionals.length === 0 || rulesOff(scenario).length > 0);
+  if (variesCluster && positionals.length > 0)
+    await print(`${OWN_CLUSTERS} To keep them, add --keep-cluster.\n`);
 
-  const seeds = whole('seeds', values.seeds ?? String(BUILT_IN_SCHEDULES), 1, 1e9);
+  const seeds = wholeNumber('seeds', values.seeds ?? String(BUILT_IN_SCHEDULES), 1, 1e9);
   const pool = startThreads(MAX_THREADS);
   const interrupt = stage.catchInterrupt();
   const stopped = new Promise<'stopped'>((resolve) =>
     interrupt.addEventListener('abort', () => resolve('stopped')),
   );
   stage.begin('starting', seeds);
-  const search = searchOurs(pool, { scenario, varies, seeds, faults }, stage.onProgress, { limit });
+  const search = searchOurs(pool, { scenario, varies: variesCluster, seeds, faults }, stage.onProgress, {
+    limit,
+  });
   const found = await Promise.race([search, stopped])
     .catch(asFailure)
     .finally(() => pool.close());

@@ -1,4 +1,10 @@
-/** The events in the list: the newest ones, or older ones that the user scrolled back to. */
+/**
+ * The events in the list: the newest ones, or older ones that the user scrolled back to.
+ *
+ * Setting `eventFilter` is the request. The engine responds with an `eventList` in a later frame, which `merge` puts
+ * into `held`. While `following` is on, each response replaces the list. `events.tsx` turns it off when the user
+ * leaves the list's end. `readBack` then asks for older events, which are added at the front.
+ */
 import { computed, effect, signal } from '@preact/signals';
 import type { EventKind, EventView } from '../../engine/protocol/protocol';
 import { changedFrame } from '../../state/run/paced-frame';
@@ -30,11 +36,11 @@ function filter(): EventFilter {
 }
 
 /** The run, branch and filter that the held events belong to. */
-let heldOf = '';
+let heldKey = '';
 
-function startOver(what: string): void {
-  if (what === heldOf) return;
-  heldOf = what;
+function startOver(key: string): void {
+  if (key === heldKey) return;
+  heldKey = key;
   held.value = [];
   follow();
 }
@@ -79,6 +85,7 @@ export const isFullOfRepeats = computed(
   () => held.value.length >= WIDEST_WINDOW && rows.value.length < WINDOW / 2 && held.value[0]!.number > 0,
 );
 
+/** Fetches more events while repeats collapse into too few rows, and the usual number once that is enough again. */
 function fitWindow(): void {
   const count = fetchedCount.peek();
   const shown = rows.value.length;
@@ -87,21 +94,21 @@ function fitWindow(): void {
 }
 
 export function merge(
-  now: readonly EventView[],
+  current: readonly EventView[],
   arrived: readonly EventView[],
   follows: boolean,
 ): readonly EventView[] {
-  const first = now[0];
+  const first = current[0];
   const last = arrived.at(-1);
   if (follows) {
     const same =
-      now.length === arrived.length &&
+      current.length === arrived.length &&
       first?.number === arrived[0]?.number &&
-      now.at(-1)?.number === last?.number;
-    return same ? now : arrived;
+      current.at(-1)?.number === last?.number;
+    return same ? current : arrived;
   }
   // Prepend older events. Anything else is a stale response.
-  return first && last && last.number < first.number ? [...arrived, ...now].slice(0, MAX_HELD) : now;
+  return first && last && last.number < first.number ? [...arrived, ...current].slice(0, MAX_HELD) : current;
 }
 
 /**
@@ -110,21 +117,21 @@ export function merge(
  */
 export function syncEvents(): () => void {
   follow();
-  const ends = [
+  const disposers = [
     effect(() => {
       startOver(`${run.value}.${who.value}.${kind.value}`);
       eventFilter.value = filter();
     }),
     effect(() => {
-      const { eventList: arrived, events = 0 } = changedFrame.value ?? {};
+      const { eventList: arrived, events: eventCount = 0 } = changedFrame.value ?? {};
       // A restarted run has fewer events than the list holds.
-      if (events < (held.peek().at(-1)?.number ?? 0)) follow();
+      if (eventCount < (held.peek().at(-1)?.number ?? 0)) follow();
       if (arrived) held.value = merge(held.peek(), arrived, following.value);
     }),
     effect(fitWindow),
   ];
   return () => {
-    for (const end of ends) end();
+    for (const dispose of disposers) dispose();
     // Fetch nothing while the panel is closed.
     eventFilter.value = { count: 0 };
   };

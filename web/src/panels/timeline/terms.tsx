@@ -9,11 +9,15 @@ import { termBands, type TermBand } from './scale';
 const LETTER_WIDTH = 6.5;
 const MARK_REACH = 7;
 
+/** `all` is the duration that the whole timeline spans, in µs. `width` is the timeline's width, in px. */
 export function Terms({ branch, all, width }: { branch: BranchView; all: number; width: number }) {
   const { marks, leaderships = [], actions, end } = branch;
   const times = [...actions, ...captions.value].flatMap(({ at }) => at ?? []);
-  for (let at = 0; at < marks.length; at += MARK.STRIDE) {
-    if (marks[at + MARK.WHAT] !== MARKED.STALL) times.push(marks[at + MARK.AT]!);
+
+  // `marks` is a flat array with `MARK.STRIDE` numbers per mark. Labels avoid every mark but a stall, which is only a
+  // line along the bottom edge.
+  for (let offset = 0; offset < marks.length; offset += MARK.STRIDE) {
+    if (marks[offset + MARK.WHAT] !== MARKED.STALL) times.push(marks[offset + MARK.AT]!);
   }
 
   const placeOf = (time: number) => Math.round((time / all) * width);

@@ -1,4 +1,17 @@
-/** Collects the labels of a moment, with the places that each may take, for `label-layout.ts` to choose from. */
+/**
+ * Collects the labels that the stage shows at one moment. Each label's `places()` yields its possible positions in
+ * order of preference, and `label-layout.ts` chooses among them.
+ *
+ * - The replicas form a *ring*, or a *table* with one row each and the links at its left.
+ * - A *tray* shows a replica's log. With less room, a *stub* shows only the last entry, or a *chip* only its index.
+ * - A *side* is one group of a partition, and a *wall* is the line between sides.
+ * - A *card* is a label other than a role: a *note* on what a replica is doing, a replica's key-value *store*, a
+ *   side's description, or a client's *bubble* with its requests.
+ * - A *seat* stands for one of the votes or copies that a majority needs.
+ *
+ * A `row` is a replica's index, also in a ring. A `slot` counts the replicas and then the clients. A card's `owner`
+ * is a row, or a client's index for a bubble. Lengths are in px.
+ */
 
 import { clamp, type Layout, type Point } from '../layout/geometry';
 import {
@@ -72,7 +85,7 @@ export interface PlacedLabels {
   cards: Card[];
   /** The boxes of all labels, crowns and walls. */
   taken: Box[];
-  /** The boxes of the labels that messages pass behind. */
+  /** The boxes of the labels that messages pass behind. This is not the drawing order, which `isInFront` decides. */
   inFront: Box[];
   ofClients: Box[];
   madeFor: Layout;
@@ -85,7 +98,7 @@ function roomOf({ width, height, radius, replicas, regions }: Layout): Room {
   return width < (height > 440 ? 420 : 620) || radius < 18 ? 'tight' : 'roomy';
 }
 
-/** A cramped stage leaves out what only repeats, unless it has a place of its own. */
+/** Whether the stage is so small that it shortens some labels and leaves out redundant ones. */
 const isCramped = ({ width, height }: Layout): boolean => width < 420 || height < 280;
 
 export function stageCards(frame: FactFrame, layout: Layout, options: FactOptions = {}): StageCard[] {
@@ -105,6 +118,7 @@ export function stageCards(frame: FactFrame, layout: Layout, options: FactOption
 
 const idOf = ({ kind, owner }: CardContent): string => `${kind}-${owner}`;
 
+/** Places the roles, network labels and cards clear of each other. A label without room is left out. */
 export function stageLabels(
   stage: ShownStage,
   contents: StageCard[],
@@ -127,7 +141,7 @@ export function stageLabels(
   ];
   if (comparison && comparison.replica < replicas.length) notes.push(comparisonLabel(comparison, layout));
 
-  // A wall around one circle leaves its labels outside.
+  // Ignore the walls if a table's sides are interleaved: a wall around one circle would cut it off from its labels.
   const hasMixedRows = layout.trays?.view === 'table' && !sitTogether(sidesOf(network.cuts));
   const walls = hasMixedRows ? [] : wallsOn(layout, network.cuts);
 
@@ -152,7 +166,7 @@ export function stageLabels(
     return { labels, places: layOutLabels(labels, layout, obstacles) };
   };
 
-  // If only some stores had a line, equal stores would look different.
+  // Use the first form that fits all stores, or show none. Showing only some would make equal stores look different.
   const layOutAll = () => {
     for (const stores of storeForms(
       seen.filter((card) => isStoreLine(card)),
@@ -192,7 +206,7 @@ export function stageLabels(
   return { roles, cards, taken: [...boxes, ...obstacles], inFront, ofClients, madeFor: layout };
 }
 
-/** Whether a card lies above the canvas. A note among regions has no place away from the links. */
+/** Whether a card is drawn above the messages' canvas. A note among regions is, because it cannot avoid the links. */
 export function isInFront({ id, button }: Card, { regions }: Layout): boolean {
   if (button !== undefined || id === 'comparison') return true;
   return regions.length > 0 && id.startsWith('note');
@@ -213,7 +227,10 @@ function nearestPoint(slot: number, card: Box, layout: Layout): Point {
 /** How far a comparison may be from its replica's tray. */
 const COMPARISON_REACH = 140;
 
-/** It stands nearest to the replica that compares, if need be on the links. A narrow ring takes any free place. */
+/**
+ * Places a comparison near the replica that makes it, and over a ring's links only as a last resort. On a narrow
+ * ring, it uses its brief form and may take any free place.
+ */
 function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
   const outline = trayOutlines(layout)[comparison.replica] ?? outlinesOf(layout)[comparison.replica]!;
   const own = sizesOf(layout);
@@ -258,7 +275,7 @@ function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
     if (!isTable) yield* onLinks;
   }
 
-  // A table has only the end of the row, so even a role makes way.
+  // In a table, a comparison fits only at the end of its row, so it outranks even a role.
   const importance = isTable ? IMPORTANCE.wrong : IMPORTANCE.comparison;
   return { id: 'comparison', importance, places };
 }
@@ -272,6 +289,10 @@ function roleSize(parts: RoleParts, layout: Layout): Drawing {
     shapes: [],
   };
 }
+
+/** The gaps to try between a replica and its role. Any role but "Follower" may also sit closer or farther away. */
+const FOLLOWER_GAPS = [4, 11];
+const ROLE_GAPS = [...FOLLOWER_GAPS, 2, 16];
 
 function roleOf({ long, short }: RoleLabel, row: number, stage: ShownStage): StageLabel {
   const { layout } = stage;
@@ -290,9 +311,9 @@ function roleOf({ long, short }: RoleLabel, row: number, stage: ShownStage): Sta
     const isBusy = isCramped(layout) && (layout.regions.length > 0 || sidesOf(stage.network.cuts).length > 1);
     const isTable = layout.trays?.view === 'table';
     if (isOrdinary && (isBusy || isTable || (layout.trays && layout.replicas.length > 9))) return;
-    // The crown says it too, and the left of a table is for messages.
+    // In a table, "Leader" gets no other place: the crown already says it, and the left is for messages.
     if (isTable && long.join('') === 'Leader') return;
-    // So does a circle that has room for "down".
+    // Nor does "Down", if the circle is large enough to show that word itself.
     if (isTable && short.join('') === 'Down' && layout.timerRadius >= NAME_ONLY) return;
 
     if (!layout.trays) {
@@ -300,7 +321,7 @@ function roleOf({ long, short }: RoleLabel, row: number, stage: ShownStage): Sta
       yield placedAt(usual, shortSize);
     }
 
-    const around = placesAtReplica(row, shortSize, isOrdinary ? [4, 11] : [4, 11, 2, 16], layout);
+    const around = placesAtReplica(row, shortSize, isOrdinary ? FOLLOWER_GAPS : ROLE_GAPS, layout);
     const overLinks: Placed[] = [];
     for (const place of nearestFirst(around, usual)) {
       // The text and its outline reach a little below their line.
@@ -397,7 +418,7 @@ function storeLabel(card: StoreCard, look: StoreLook, importance: number, stage:
   function* places(): Generator<Placed> {
     yield* atTray(layout, owner, 'store', drawing, leads(stage, owner));
 
-    // A line rather drops the size than leaves its log. The left of a table is for messages.
+    // Stay at the tray if a shorter form, without the size, is still to be tried. In a table, always stay there.
     if (trays && (look.size !== undefined || trays.view === 'table')) return;
 
     const key = ['store', drawing.width, drawing.height, owner].join();
@@ -479,7 +500,7 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
     id: idOf(card),
     importance,
     owners,
-    // A pointer ends at any slot of the log, which need not be the entry that the card names.
+    // A note that names an entry gets no pointer, because the pointer might end at a different entry of the log.
     hasPointer: (card.kind === 'note' && card.look.entry === undefined) || card.kind === 'client',
     places,
   };
@@ -513,10 +534,14 @@ function bubblePlaces(
 
 type ReplicaCard = Exclude<StageCard, { kind: 'client' }>;
 
+/** How many of the shorter form's drawings to try, counting from the narrowest. */
+const SHORTER_DRAWINGS = 2;
+
 function allDrawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   const { shorter } = card;
   const drawings = drawingsOf(card, layout);
-  if (shorter && shorter.kind !== 'client') drawings.push(...drawingsOf(shorter, layout).slice(-2));
+  if (shorter && shorter.kind !== 'client')
+    drawings.push(...drawingsOf(shorter, layout).slice(-SHORTER_DRAWINGS));
 
   // Between two rows of a table, a denied vote may have no room for its reason.
   if (layout.trays?.view === 'table' && card.kind === 'note' && card.look.icon === 'cross') {
@@ -525,6 +550,10 @@ function allDrawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   }
   return drawings;
 }
+
+/** The maximum widths to try for a note. */
+const ROOMY_NOTE_WIDTHS = [310, 190, 130, 90];
+const TIGHT_NOTE_WIDTHS = [124, 80, 60];
 
 /** A card's drawings, from wide to narrow. */
 function drawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
@@ -537,7 +566,7 @@ function drawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   if (card.kind === 'note' && isCramped(layout) && !card.isWrong && card.look.counts?.length === 1)
     return [seatsCard(card.look.counts[0]!, card.look)];
 
-  const widths = roomOf(layout) === 'roomy' ? [310, 190, 130, 90] : [124, 80, 60];
+  const widths = roomOf(layout) === 'roomy' ? ROOMY_NOTE_WIDTHS : TIGHT_NOTE_WIDTHS;
   const drawings =
     card.kind === 'store'
       ? [drawStore(card.look)]
@@ -578,7 +607,10 @@ function enlarged({ width, height, shapes }: Drawing, scale: number): Drawing {
   };
 }
 
-/** A store is below the role and a note above it. At the top and the bottom of a ring, they are at the sides. */
+/**
+ * The places around a replica, best first. A store prefers to be below the tray or role, and a note above it. Without
+ * trays, at the top and bottom of a ring, a store prefers the circle's right and a note its left.
+ */
 function replicaPlaces({ kind, owner }: CardContent, size: Drawing, layout: Layout): Box[] {
   const spot = layout.replicas[owner]!;
   const side = kind === 'store' ? 1 : -1;
@@ -612,11 +644,14 @@ function clientPlaces(slot: number, size: Drawing, layout: Layout): Box[] {
   const x = isBesideRing ? outline.x - size.width : outline.x + outline.width;
   const wanted = { x, y: centerOf(outline).y - size.height / 2 };
 
-  // A narrow bubble may have to pass a tray, and must still be nearer to its client.
+  // A narrow bubble gets a smaller gap, so that it stays nearer to its client than to a tray beside it.
   const gaps = size.width < outline.width + 12 ? [4] : [6];
 
   return nearestFirst(placesAround(outline, size, gaps, layout), wanted);
 }
+
+/** For a side's label, being near its own members counts this much more than being far from everyone else. */
+const OWN_SIDE_WEIGHT = 1.3;
 
 /** Around the members of a side, as far as possible from everyone else. */
 function sidePlaces(members: number[], size: Drawing, layout: Layout): Box[] {
@@ -635,7 +670,10 @@ function sidePlaces(members: number[], size: Drawing, layout: Layout): Box[] {
   const places = members.flatMap((row) =>
     placesAtReplica(row, size, layout.trays ? [...gaps, 90, ...gapsBetweenRows(layout)] : gaps, layout),
   );
-  const sorted = cheapestFirst(places, (place) => 1.3 * distance(place, own) - distance(place, others));
+  const sorted = cheapestFirst(
+    places,
+    (place) => OWN_SIDE_WEIGHT * distance(place, own) - distance(place, others),
+  );
 
   // Tucked against a circle, the label would seem to describe only that replica.
   const squares = own.map((outline) => grown(outline, outline.radius - 3));

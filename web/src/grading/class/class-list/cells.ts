@@ -28,11 +28,20 @@ const MAXIMUM_LABEL =
 const SUMMARY_LABEL =
   /^((class|section)?(average|median)|classmean|totals?|durchschnitt|mittelwert|平均分?|合计)$/;
 
-/** The row's first text. Empty if the row has an ID, because a student may be called Max Marks. */
+/** Before the first cell with a letter, three digits in a row make an ID, as in "042". */
+const ID_BEFORE_TEXT = /\d{3}/;
+
+/** From that cell on, "100" may be a score, so an ID must look like "12345", "s12345" or "max@example.edu". */
+const ID_AMONG_SCORES = /^[a-z]*\d{5,}$|@/i;
+
+/**
+ * The first cell with a letter, normalized like a heading. Empty if the row has an ID, because a student may be
+ * called Max Marks.
+ */
 function labelOfRow(row: Cells): string {
   const first = row.findIndex((cell) => /\p{L}/u.test(cell));
   const hasId = row.some((cell, column) =>
-    (column < first ? /\d{3}/ : /^[a-z]*\d{5,}$|@/i).test(cell.trim()),
+    (column < first ? ID_BEFORE_TEXT : ID_AMONG_SCORES).test(cell.trim()),
   );
   return hasId ? '' : headingOf(row[first] ?? '');
 }
@@ -59,7 +68,7 @@ export const widthOf = (rows: readonly Cells[]): number =>
 
 export const countFilled = (row: Cells): number => row.filter((cell) => cell !== '').length;
 
-/** Whether no row has more cells than this one, as a header needs. */
+/** Whether `head` is wide enough to be the header: every row is blank beyond its last column. */
 export const hasRoomFor = (rows: readonly Cells[], head: Cells): boolean =>
   rows.every((row) => isEmptyRow(row.slice(head.length)));
 

@@ -1,4 +1,7 @@
 //! The milestones of a run without faults.
+//!
+//! Each function grades the run so far. `Failed` is final, such as after a wrong value. `Overdue` fails the milestone
+//! only if the rest of the run does not change it.
 
 use std::collections::BTreeMap;
 
@@ -14,6 +17,7 @@ use super::outcome::{MIN_REQUESTS, MilestoneOutcome, PATIENCE, elects, serves};
 /// A follower has had time to learn who leads.
 const WELL_KNOWN: Micros = Micros(1_000_000);
 
+/// Passes once a leader lasts, or the cluster serves requests under one. Warns if that took a client's request.
 pub fn elects_leader(view: &View<'_>) -> MilestoneOutcome {
     match (elects(view, Micros::ZERO), elections::waits_for_clients(view)) {
         (MilestoneOutcome::Passed, Some(wait)) => {
@@ -27,7 +31,8 @@ pub fn elects_leader(view: &View<'_>) -> MilestoneOutcome {
     }
 }
 
-/// A follower may name the leader in any answer, or pass the request on.
+/// Passes if followers help with more requests than they ignore. To help is to answer `ok`, or to name the leader in
+/// any answer. A request that a follower forwards does not count as ignored.
 pub fn redirects(view: &View<'_>) -> MilestoneOutcome {
     let steps = &view.transcript.steps;
     let leaders = view.leaders(Micros::ZERO);
@@ -53,6 +58,7 @@ pub fn redirects(view: &View<'_>) -> MilestoneOutcome {
         }
     }
 
+    // A few ignored requests do not show that redirects are missing, so helping more often is enough.
     if helped > ignored.len() {
         return MilestoneOutcome::Passed;
     }
@@ -108,6 +114,8 @@ fn names_no_leader(view: &View<'_>, answer: &MessageRecord, claim: &MessageRecor
     Some(Problem::new(answer.at, text).marking(view.handling(heard)).marking(view.sender(answer)))
 }
 
+/// Passes if puts of new keys, and gets of keys written once, are each answered at least half of the time (and at
+/// least `MIN_REQUESTS` times). Fails if such a get returns a wrong value.
 pub fn answers(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) == 0);
     let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) == 1);
@@ -117,6 +125,7 @@ pub fn answers(view: &View<'_>) -> MilestoneOutcome {
     serves(view, &puts, "puts of a new key").and_then(|| serves(view, &gets, "gets"))
 }
 
+/// Like `answers`, for puts of existing keys and gets of overwritten keys.
 pub fn overwrites(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) > 0);
     let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) > 1);
@@ -127,8 +136,10 @@ pub fn overwrites(view: &View<'_>) -> MilestoneOutcome {
         .and_then(|| serves(view, &gets, "gets of an overwritten key"))
 }
 
-/// CS 3700 tells students to commit on a majority, but its grader cannot see an early `ok`. So only a program that
-/// does not replicate at all fails.
+/// Passes if at least `MIN_REQUESTS` puts are answered, and none before a majority can have confirmed it.
+///
+/// CS 3700 tells students to commit on a majority, but its grader cannot see an early `ok`. So an early `ok` is only a
+/// warning, unless the program seems to send no values to other replicas at all. Then the milestone is `Overdue`.
 pub fn replicates(view: &View<'_>) -> MilestoneOutcome {
     let puts = view.operations(&|one| one.request.value.is_some() && one.returned.is_some());
     for &put in &puts {
@@ -172,8 +183,9 @@ pub fn replicates(view: &View<'_>) -> MilestoneOutcome {
     }
 }
 
-/// An encoded value cannot be recognized, but it needs a field with room for it. It also needs a longer message, or a
-/// type that did not appear without requests.
+/// Whether any message between replicas might carry a put's value. The program may encode values, so this goes by size.
+/// The message needs a field with room for a value. If its type appeared before the first request, it must also be at
+/// least `VALUE_LENGTH` longer than the shortest of those earlier messages.
 fn may_send_values(view: &View<'_>) -> bool {
     let Some(first_request) = view.transcript.attempts.first() else { return false };
     let mut shortest = BTreeMap::new();
