@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { resultInJson } from '../../cli/teach/result-json';
 import type { TimedAction } from '../../src/engine/protocol/exercise-protocol';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { Result } from '../../src/grading/results';
@@ -72,7 +73,7 @@ const results = (stdout: string) =>
   stdout
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as Result);
+    .map((line) => resultInJson(JSON.parse(line)) as Result);
 
 describe('verify', () => {
   test('judges every file of a folder, names what is wrong with each, and survives all of them', async () => {

@@ -30,7 +30,7 @@ const HASHES: Record<string, { test: string[]; search: number[]; functions: numb
 };
 
 /** The sources with which the hashes were last compared. The test prints a new value only if the hashes still match. */
-const CHECKED_SOURCES = 'e7d854a35bbd2856';
+const CHECKED_SOURCES = 'db74e26baf6ed5d4';
 
 const SOURCES = import.meta.glob<string>(
   ['../../runtimes/go/**/*.{go,ts}', '!**/*_test.go', '!**/{probe,recorder,rawnode,selfcheck}/**'],
