@@ -284,7 +284,9 @@ export class Person {
   async standsStill(): Promise<void> {
     const isStill = () =>
       this.page.evaluate(async () => {
-        const still = (): boolean => document.querySelector('.play-controls[data-still="true"]') !== null;
+        // The label also finds the controls of the last release's site, whose classes may differ.
+        const stillControls = '[aria-label="Playback controls"][data-still="true"]';
+        const still = (): boolean => document.querySelector(stillControls) !== null;
         // A panel may react to the last frame with more requests, which are drawn in later frames.
         for (let i = 0; i < 3 && (i === 0 || still()); i++) await new Promise(requestAnimationFrame);
         return still();
