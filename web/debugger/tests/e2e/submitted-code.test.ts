@@ -56,7 +56,7 @@ test('the submission has the checked answer and the latest code, under the name 
   const textOf = (name: string): string => new TextDecoder().decode(files[name]);
   expect(Object.keys(files)).toEqual(['shrink-it.json', 'any-log.json', 'write-vote.json', RECORD_FILE]);
   expect(askExercise({ ask: 'judge', submission: textOf('shrink-it.json') })).toMatchObject({
-    tag: 'Ada',
+    studentName: 'Ada',
     verdict: 'unsolved',
   });
   expect(textOf('write-vote.json')).toMatch(/"tag":"Ada".*Ada was here/);
