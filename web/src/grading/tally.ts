@@ -9,8 +9,9 @@ export type Tier = NonNullable<Figure['tier']>;
 export const TIERS: readonly Tier[] = ['bonus', 'full', 'partial', 'none'];
 
 export interface Range {
-  min: number;
-  max: number;
+  /** The browser stores a program's results with these two keys, so they keep their names. */
+  least: number;
+  most: number;
 }
 
 export interface FigureTally {
@@ -99,7 +100,7 @@ function withFigure({ figures }: Tally, { name, value, bounds, tier }: Figure): 
 
 function widened(range: Range | null, value: number | null): Range | null {
   if (value === null) return range;
-  return { min: Math.min(range?.min ?? value, value), max: Math.max(range?.max ?? value, value) };
+  return { least: Math.min(range?.least ?? value, value), most: Math.max(range?.most ?? value, value) };
 }
 
 /** Everything that speaks against a run: CS 3700's reasons, figures that earn nothing, and our own objections. */

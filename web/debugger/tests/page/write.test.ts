@@ -145,7 +145,7 @@ test('each tab has one primary button', async ({ visit }) => {
 const figure = (name: 'total_msgs' | 'failures', value: number, bounds: [number, number, number]) => ({
   name,
   bounds,
-  range: { min: value, max: value },
+  range: { least: value, most: value },
   tiers: { bonus: 0, full: 1, partial: 0, none: 0 },
 });
 

@@ -108,7 +108,7 @@ export function Word({ of: { text, tone } }: { of: CellText }) {
 
 export function WithoutRedirects({ tally: { withoutRedirects } }: { tally: Tally }) {
   if (withoutRedirects === null) return <span class="quiet-text">–</span>;
-  const { min, max } = withoutRedirects;
+  const { least: min, most: max } = withoutRedirects;
   return <span>{min === max ? latency(min) : `${latency(min)}–${latency(max)}`}</span>;
 }
 

@@ -22,7 +22,7 @@ const number = (name: FigureName, value: number): string =>
 /** "1184", or "1184–1320" over several seeds, without separators as in CS 3700. "–" if not measured. */
 export function range(name: FigureName, measured: Range | null): string {
   if (measured === null) return '–';
-  const { min, max } = measured;
+  const { least: min, most: max } = measured;
   return min === max ? number(name, min) : `${number(name, min)}–${number(name, max)}`;
 }
 

@@ -46,8 +46,8 @@ describe('a tally', () => {
   test('counts seeds, verdicts and tiers, and keeps the range of each figure', () => {
     const tally = tallyOf(report(1), failed(2), report(3));
     expect(tally).toMatchObject({ seeds: 3, passed: 2, found: 1 });
-    expect(tally.figures[0]).toMatchObject({ range: { min: 1001, max: 1003 }, tiers: { bonus: 3 } });
-    expect(tally.withoutRedirects).toEqual({ min: 0.00041, max: 0.00041 });
+    expect(tally.figures[0]).toMatchObject({ range: { least: 1001, most: 1003 }, tiers: { bonus: 3 } });
+    expect(tally.withoutRedirects).toEqual({ least: 0.00041, most: 0.00041 });
   });
 
   test('lists a seed that CS 3700 fails, with its reason and time', () => {
