@@ -3,7 +3,7 @@ import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decoded, NoText, tooLarge } from '../src/files/decoded';
 import { harmless, print } from './output';
-import { holdsOthersWork, rememberOutput } from './own-outputs';
+import { holdsOthersWork, rememberOutput, unwritableFolder } from './own-outputs';
 import { replaceFile } from './replace-file';
 import { Failure } from './status';
 
@@ -88,11 +88,18 @@ export function checkReplaceable(name: string): void {
     throw new Failure(`cannot write ${name}: ${why(failure)}`);
   }
 
-  if (isOthers) {
+  if (!isOthers) return;
+
+  const folder = unwritableFolder();
+  if (folder !== undefined) {
     throw new Failure(
-      `will not overwrite ${name}, which is your own file, or an output that was changed or comes from another computer. Choose another name, or move that file away first`,
+      `will not overwrite ${name}, which may be your own file. The commands cannot recognize their outputs, because they cannot write to ${folder}. Choose another name, or set XDG_STATE_HOME to a folder that you can write to`,
     );
   }
+
+  throw new Failure(
+    `will not overwrite ${name}, which is your own file, or an output that was changed or comes from another computer. Choose another name, or move that file away first`,
+  );
 }
 
 /** Every file that the user names is written here. If this fails, an earlier file of that name stays as it was. */

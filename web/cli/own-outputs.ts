@@ -5,7 +5,7 @@
  * home, which is named by the hash of that output. Outputs can then be moved, and their folders get no extra file.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { isDescriptor } from './replace-file';
@@ -29,6 +29,17 @@ export function rememberOutput(content: string | Uint8Array): void {
     writeFileSync(markOf(content), '');
   } catch {
     // The output is still worth writing. A later command will only refuse to replace it.
+  }
+}
+
+/** The folder of the hashes, if we cannot write there. Our own outputs then look like the user's files. */
+export function unwritableFolder(): string | undefined {
+  try {
+    mkdirSync(markFolder(), { recursive: true, mode: 0o700 });
+    accessSync(markFolder(), constants.W_OK);
+    return undefined;
+  } catch {
+    return markFolder();
   }
 }
 

@@ -2,7 +2,7 @@
 import { existsSync, linkSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { zipSync } from 'fflate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { writeOutput } from '../../cli/files';
 import { expanded } from '../../cli/globs';
 import { harmless } from '../../cli/output';
@@ -118,6 +118,16 @@ describe('an output', () => {
     // The file may also change while a command runs.
     expect(() => writeOutput('class.csv', 'new')).toThrow('will not overwrite');
     expect(readFileSync('class.csv', 'utf8')).toBe(edited);
+  });
+
+  test('that could not be remembered is kept, and the refusal names the folder', () => {
+    write({ state: 'a file, so no folder can be made in it' });
+    vi.stubEnv('XDG_STATE_HOME', resolve('state'));
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    writeOutput('class.csv', 'first');
+    expect(() => writeOutput('class.csv', 'second')).toThrow(`cannot write to ${resolve('state')}`);
+    expect(readFileSync('class.csv', 'utf8')).toBe('first');
   });
 });
 
