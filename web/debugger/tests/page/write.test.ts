@@ -1,7 +1,6 @@
 /** The workbench, as far as it needs no sandbox. Runs, checks and layout are in `debugger/tests/e2e/workbench.test.ts`. */
 import { expect } from 'vitest';
 import { opensWrite } from '../../../tests/parts/site';
-import { NOTHING, type Tally } from '../../../src/grading/tally';
 import { starter } from '../../runtimes/starters';
 import { assignmentFileOf } from '../../../src/share/assignment-link';
 import { programFile } from '../../../src/share/shared-program';
@@ -142,19 +141,23 @@ test('each tab has one primary button', async ({ visit }) => {
   }
 });
 
-const figure = (name: 'total_msgs' | 'failures', value: number, bounds: [number, number, number]) => ({
-  name,
-  bounds,
-  range: { least: value, most: value },
-  tiers: { bonus: 0, full: 1, partial: 0, none: 0 },
-});
-
-const PASSED: Tally = {
-  ...NOTHING,
-  seeds: 1,
-  passed: 1,
-  figures: [figure('total_msgs', 1500, [1200, 3000, 5000]), figure('failures', 0, [0, 1, 2])],
-};
+/** As release 2.0 stored it. It is text, so that renaming a field in the code cannot change it. */
+const STORED_TALLY = JSON.parse(`{
+  "seeds": 1, "passed": 1,
+  "figures": [
+    {
+      "name": "total_msgs", "bounds": [1200, 3000, 5000], "range": { "least": 1500, "most": 1500 },
+      "tiers": { "bonus": 0, "full": 1, "partial": 0, "none": 0 }
+    },
+    {
+      "name": "failures", "bounds": [0, 1, 2], "range": { "least": 0, "most": 0 },
+      "tiers": { "bonus": 0, "full": 1, "partial": 0, "none": 0 }
+    }
+  ],
+  "linearizable": 1, "notLinearizable": 0, "violated": 0, "storms": 0,
+  "withoutRedirects": { "least": 0.0004, "most": 0.0004 },
+  "findings": [], "found": 0, "warnings": [], "lost": 0
+}`) as object;
 
 test.for([
   { failing: 0, which: 'complete', isOffered: true },
@@ -173,7 +176,7 @@ test.for([
       code: JSON.stringify([main, files, false]),
       byTest: names.map((name, nth) => [
         name,
-        { tally: { ...PASSED, passed: +(nth >= failing) }, faults: {} },
+        { tally: { ...STORED_TALLY, passed: +(nth >= failing) }, faults: {} },
       ]),
     };
     await she.page.evaluate(
