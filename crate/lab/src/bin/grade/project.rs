@@ -63,7 +63,8 @@ impl Grader {
         };
 
         let status = Project::create(&grader, "checks").and_then(|project| {
-            fs::write(project.folder.join("src/lib.rs"), "")?;
+            // With an empty file, Cargo would tell the teacher to remove the unused dependency.
+            fs::write(project.folder.join("src/lib.rs"), "use playground_lab as _;")?;
             project.cargo("build").status()
         });
         match status {
