@@ -93,7 +93,7 @@ export function checkReplaceable(name: string): void {
   const folder = unwritableFolder();
   if (folder !== undefined) {
     throw new Failure(
-      `will not overwrite ${name}, which may be your own file. The commands cannot recognize their outputs, because they cannot write to ${folder}. Choose another name, or set XDG_STATE_HOME to a folder that you can write to`,
+      `will not overwrite ${name}, which may be your own file. Choose another name, or move that file away first. The commands cannot recognize their outputs, because they cannot write to ${folder}. For future outputs, set XDG_STATE_HOME to a folder that you can write to`,
     );
   }
 
