@@ -4,14 +4,11 @@
 //! when its process ends. A lock file that a crash leaves behind therefore stops nobody.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, PoisonError};
-
-// The standard library locks files only from Rust 1.89 on.
-use fs4::{FileExt, TryLockError};
 
 use super::error::LogFileError;
 
@@ -84,7 +81,7 @@ fn open_locked(path: &Path) -> Result<File, LogFileError> {
         let writable = File::options().write(true).create(true).truncate(false).open(path);
         let file = writable.or_else(|error| File::open(path).map_err(|_| named(error)))?;
 
-        match FileExt::try_lock(&file) {
+        match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Err(LogFileError::Locked),
             Err(TryLockError::Error(error)) => return Err(named(error).into()),
@@ -102,7 +99,7 @@ fn release(file: &File, path: &Path) -> io::Result<()> {
     if cfg!(unix) && !is_replaced(file, path)? {
         fs::remove_file(path)?;
     }
-    FileExt::unlock(file)
+    file.unlock()
 }
 
 /// Whether an open file is known to be no longer the one at `path`.

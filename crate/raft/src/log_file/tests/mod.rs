@@ -230,9 +230,9 @@ fn a_lock_file_that_is_not_writable_is_locked_read_only_or_named_in_the_error() 
 
     fs::create_dir(&lock_file).unwrap();
     let other_owner = fs::File::open(&lock_file).unwrap();
-    fs4::FileExt::try_lock(&other_owner).unwrap();
+    other_owner.try_lock().unwrap();
     assert!(matches!(scratch.open(&options(0)), Err(LogFileError::Locked)));
-    fs4::FileExt::unlock(&other_owner).unwrap();
+    other_owner.unlock().unwrap();
     assert_eq!(scratch.last_index(), 0);
     fs::remove_dir(&lock_file).unwrap();
 
