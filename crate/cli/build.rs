@@ -36,7 +36,7 @@ fn list_site() -> Outcome {
     let out = PathBuf::from(env::var("OUT_DIR")?);
     let site = site(&out)?;
     let mut list = String::new();
-    for file in files(&site, &[])? {
+    for file in files(&site, &[".DS_Store"])? {
         let name = file.strip_prefix(&site)?.to_string_lossy().replace('\\', "/");
         writeln!(list, "({name:?}, include_bytes!({file:?})),")?;
     }

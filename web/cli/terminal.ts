@@ -1,10 +1,18 @@
 /** Wraps and colours text for a terminal. In a pipe each paragraph stays one plain line, for grep and diff. */
+import { styleText, type InspectColor } from 'node:util';
 import { eastAsianWidth } from 'get-east-asian-width';
 import { plain } from './output';
 
-const CODES = { bold: '1', dim: '2', red: '1;31', yellow: '33', blue: '1;34', green: '32' };
+const STYLES = {
+  bold: ['bold'],
+  dim: ['dim'],
+  red: ['bold', 'red'],
+  yellow: ['yellow'],
+  blue: ['bold', 'blue'],
+  green: ['green'],
+} as const satisfies Record<string, InspectColor[]>;
 
-export type Colour = keyof typeof CODES;
+export type Colour = keyof typeof STYLES;
 
 /** Longer lines are hard to read, and in shorter ones no word would fit beside an indentation. */
 const [NARROWEST, WIDEST] = [40, 120];
@@ -56,7 +64,7 @@ export class Terminal {
   /** The text may be untrusted. */
   paint(colour: Colour | undefined, text: string): string {
     return this.#hasColour && colour && text !== ''
-      ? `\x1b[${CODES[colour]}m${plain(text)}\x1b[0m`
+      ? styleText(STYLES[colour], plain(text), { validateStream: false })
       : plain(text);
   }
 

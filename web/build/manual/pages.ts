@@ -1,5 +1,5 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { escaped } from '../../src/files/xml.ts';
 import { CHINESE, type Language } from '../../src/state/browser/language.ts';
@@ -57,7 +57,7 @@ export function manualFiles(lab?: Uint8Array): Map<string, string | Uint8Array> 
     if (name === 'versions.md') return `${text}\n${sourceAndLicense()}`;
     return lab ? text : withoutLabLink(text, language);
   };
-  const names = readdirSync(DOCS).sort();
+  const names = globSync('*', { cwd: DOCS }).sort();
   const pages = names.filter((name) => name.endsWith('.md')).map((name) => pageOf(name, read(name, 'en')));
   const listed = [...pages, glossary()];
   const groups = groupsOf(listed);
@@ -80,13 +80,13 @@ export function manualFiles(lab?: Uint8Array): Map<string, string | Uint8Array> 
 
 /** The sections of the manual and the glossary, for the site's search. */
 export function manualEntries(): Entry[] {
-  const names = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
+  const names = globSync('*.md', { cwd: DOCS });
   const pages = names.sort().map((name) => pageOf(name, readText(`docs/${name}`, 'en')));
   return [...pages, glossary()].flatMap(entriesOf);
 }
 
 export function chineseManualEntries(): Entry[] {
-  const names = readdirSync(DOCS).filter((name) => TRANSLATED.has(`docs/${name}`));
+  const names = globSync('*', { cwd: DOCS }).filter((name) => TRANSLATED.has(`docs/${name}`));
   const pages = names.sort().map((name) => pageOf(name, readText(`docs/${name}`, CHINESE)));
   pages.push({ ...glossary(CHINESE), title: chineseWords.glossary });
 

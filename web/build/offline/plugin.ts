@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { IS_EARLY } from '../config/quick-build.ts';
@@ -12,8 +12,8 @@ export function serviceWorker(): Plugin {
     apply: (_, { command }) => command === 'build' && !IS_EARLY,
     // Vite still changes scripts after a plugin's `generateBundle`, so only the written files have the right hashes.
     writeBundle({ dir = 'dist' }, bundle) {
-      const names = [...readdirSync(new URL('../../public/', import.meta.url)), ...Object.keys(bundle)];
-      const files = new Map(names.sort().map((name) => [name, readFileSync(join(dir, name))]));
+      const names = Object.keys(bundle).sort();
+      const files = new Map(names.map((name) => [name, readFileSync(join(dir, name))]));
       for (const [name, text] of releaseFiles(files)) writeFileSync(join(dir, name), text);
     },
   };

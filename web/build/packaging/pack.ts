@@ -1,7 +1,7 @@
 /** Writes the built site as a folder, a zip and an npm package. `cargo xtask package` runs this in `web`, with a folder for them. */
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
-import { join, sep } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { zipSync, type Zippable } from 'fflate';
 import { engines, license, version } from '../../package.json';
@@ -63,10 +63,15 @@ const LICENCES = {
   'THIRD-PARTY-LICENSES.txt': thirdPartyLicences(),
 };
 
+/** Leaves out hidden files, such as the one that Finder leaves. */
+function copyVisible(from: string, to: string): Promise<void> {
+  return cp(from, to, { recursive: true, filter: (path) => !basename(path).startsWith('.') });
+}
+
 /** The site offers the npm package. The service worker's list of files was made before, so browsers do not cache it. */
 async function writeSite(folder: string, npmPackage: string): Promise<string> {
   const site = join(folder, 'site');
-  await cp(SITE, site, { recursive: true });
+  await copyVisible(SITE, site);
   await cp(npmPackage, join(site, PACKAGE_FILE));
   const texts = { ...LICENCES, 'README.txt': HOSTING, [DIGEST_FILE]: checksumOf(npmPackage) };
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(site, name), text);
@@ -97,7 +102,7 @@ function writeBrowserBuild(folder: string): void {
 function writeExamples(stage: string): void {
   mkdirSync(join(stage, 'examples'));
 
-  for (const name of readdirSync('examples').filter((name) => name.endsWith('.mjs'))) {
+  for (const name of globSync('*.mjs', { cwd: 'examples' })) {
     const source = readFileSync(join('examples', name), 'utf8');
     const packaged = source
       .replace("'../dist/raft-playground.mjs'", `'${MANIFEST.name}'`)
@@ -110,8 +115,8 @@ async function writeNpmPackage(folder: string): Promise<string> {
   const beside = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
   const stage = beside(IS_QUICK ? 'quick-npm' : 'npm');
   await rm(stage, { recursive: true, force: true });
-  await cp(SITE, join(stage, 'site'), { recursive: true });
-  await cp('docs', join(stage, 'docs'), { recursive: true });
+  await copyVisible(SITE, join(stage, 'site'));
+  await copyVisible('docs', join(stage, 'docs'));
   await cp(beside('bin.mjs'), join(stage, MANIFEST.bin['raft-playground']));
   writeBrowserBuild(join(stage, 'browser'));
   writeExamples(stage);

@@ -1,5 +1,5 @@
 // Runs Ruff on the Python files in runtimes and the test Rafts. Its WebAssembly build needs no Python, but has no command line.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { setFlagsFromString } from 'node:v8';
 
@@ -15,7 +15,7 @@ const settings = {
 const ruff = new Workspace(settings, PositionEncoding.Utf16);
 
 const paths = ['debugger/runtimes', 'debugger/tests/programs/rafts'].flatMap((folder) =>
-  readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`),
+  globSync('**/*', { cwd: folder }).map((name) => `${folder}/${name}`),
 );
 
 for (const path of paths.filter((path) => path.endsWith('.py'))) {

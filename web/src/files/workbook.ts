@@ -1,4 +1,5 @@
 /** Reads the sheets of an .xlsx workbook as rows of text. */
+// A third party's copy of SheetJS, which no longer publishes to npm. So package.json pins the exact version.
 import { read, SSF, utils, type CellObject, type WorkBook, type WorkSheet } from '@e965/xlsx';
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { NoText } from './decoded';

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { openWith, type Bench } from './page-bench';
 
@@ -38,7 +38,7 @@ export async function explore(bench: Bench): Promise<Record<string, number>> {
   figures['states'] = Number(/([\d,]+) states/.exec(verdict)?.[1]?.replaceAll(',', ''));
   figures['mb'] = await peakMemory(bench);
   await sound.close();
-  for (const file of readdirSync(RULES)) {
+  for (const file of globSync('*', { cwd: RULES })) {
     const { rules_off } = JSON.parse(readFileSync(`${RULES}/${file}`, 'utf8')) as { rules_off: string[] };
     const page = await openWith(bench, { rules_off });
     const isFound = () => page.locator('.finding').isVisible();

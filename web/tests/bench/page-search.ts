@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { opensWrite } from '../parts/site';
 import type { Page } from 'playwright-core';
 import { openWith, type Bench } from './page-bench';
@@ -16,7 +16,7 @@ async function seconds(page: Page): Promise<number> {
 /** The search without each rule, in seconds: as `found-NAME` or `missed-NAME`. Then that on the Python starter. */
 export async function search(bench: Bench): Promise<Record<string, number>> {
   const figures: Record<string, number> = {};
-  for (const file of readdirSync(RULES)) {
+  for (const file of globSync('*', { cwd: RULES })) {
     const { rules_off } = JSON.parse(readFileSync(`${RULES}/${file}`, 'utf8')) as { rules_off: string[] };
     const page = await openWith(bench, { rules_off });
     await page.getByRole('button', { name: 'Tools', exact: true }).click();

@@ -1,5 +1,5 @@
 /** Rust's `Cluster` agrees with JavaScript's, with the page and with the manual. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import { RUN_LIMITS } from '../../src/share/shared-run';
@@ -76,7 +76,7 @@ test.for(['store.md', 'rust.md', 'own-program.md'])(
   'each Rust example in %s is one of the store’s tests',
   (page) => {
     const folder = 'wasm-tests/tests/store/';
-    const tests = readdirSync(new URL(folder, ROOT)).map((name) => read(folder + name));
+    const tests = globSync('*', { cwd: new URL(folder, ROOT) }).map((name) => read(folder + name));
 
     const examples = read(`web/docs/${page}`).match(/^#\[test\]\n.*?^\}\n/gms)!;
     expect(examples.filter((example) => !tests.some((file) => file.includes(example)))).toEqual([]);

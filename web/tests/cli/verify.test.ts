@@ -1,6 +1,6 @@
 /** Judging submissions on the command line, in shards, and in a Gradescope autograder. */
 import { execFile } from 'node:child_process';
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, glob, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -277,7 +277,7 @@ test('Canvas and Gradescope exports are judged as downloaded', async () => {
 test('why reads a zip of logs like their folder, up to the limit', async () => {
   const logs = fileURLToPath(new URL('../logs/zap-killed', import.meta.url));
   const files: Record<string, Uint8Array> = {};
-  for (const name of await readdir(logs)) files[name] = await readFile(join(logs, name));
+  for await (const name of glob('*', { cwd: logs })) files[name] = await readFile(join(logs, name));
   const zip = join(folder, 'logs.zip');
   await writeFile(zip, zipOf(files));
   const [packed, loose] = [await called('why', zip), await called('why', logs)];

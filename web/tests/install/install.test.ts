@@ -5,7 +5,7 @@
 import { exec } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
@@ -27,9 +27,7 @@ import { commitWorkingTree } from './repository';
 
 const DIST = resolve('dist');
 const SOLUTION = resolve('tests/stored/submissions/two-leaders.json');
-const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
-  statSync(join(DIST, name)).isFile(),
-);
+const SITE = globSync('**/*', { cwd: DIST }).filter((name) => statSync(join(DIST, name)).isFile());
 
 /** Browsers refuse these files under any other type. */
 const TYPES: Partial<Record<string, string>> = {

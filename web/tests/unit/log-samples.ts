@@ -1,5 +1,5 @@
 /** Logs of real clusters (`tests/logs/make-logs.ts`), with what was done to each, and a way to open logs. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { bytesOfBlob, type Input } from '../../src/sources/input';
 import { openSources } from '../../src/sources/sources';
@@ -173,7 +173,7 @@ export const SAMPLES: Record<string, Expected> = {
 
 export function sample(name: string): string[] {
   const folder = new URL(`../logs/${name}/`, import.meta.url);
-  return readdirSync(folder)
+  return globSync('*', { cwd: folder })
     .sort()
     .map((file) => gunzipSync(readFileSync(new URL(file, folder))).toString());
 }

@@ -122,7 +122,7 @@ test('a terminal gets wrapped lines and colour, a pipe neither, and a program ca
     new Terminal({ isTTY: true, columns: 50 }, { NO_COLOR: '1' }),
     new Terminal({}, {}),
   ].map(textOn) as [string, string, string];
-  expect(screen).toContain('\x1b[1;31m');
+  expect(screen).toContain('\x1b[1m\x1b[31m');
   expect([screen.includes('\x1b[2J'), noColour.includes('\x1b'), pipe.includes('\x1b')]).not.toContain(true);
   expect(noColour.split('\n').filter((line) => line.length > 50 && !line.includes('file:'))).toEqual([]);
   expect(pipe).toContain(`  --> src/a:1\n`);

@@ -1,11 +1,11 @@
 /** The manual and the README name files of both halves. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { isSource, pageOf } from '../../../build/manual/markdown';
 
 const ROOT = new URL('../../../../', import.meta.url);
 const DOCS = new URL('web/docs/', ROOT);
-const sources = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
+const sources = globSync('*.md', { cwd: DOCS });
 
 test('the source files that the manual names exist', () => {
   const paths = sources

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { foundIn, replayOf } from '../../grading/found-schedule';
 import { protocolNamed, protocolOf } from '../../protocols/protocols';
@@ -9,7 +9,7 @@ const WEB = new URL('../../../', import.meta.url);
 const PROTOCOL_FOLDER = /\/(cs3700|lab|kv|rawnode)\//;
 
 function filesIn(folder: string): string[] {
-  const files = readdirSync(new URL(folder, WEB), { recursive: true, encoding: 'utf8' });
+  const files = globSync('**/*', { cwd: new URL(folder, WEB) });
   return files.map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
 }
 

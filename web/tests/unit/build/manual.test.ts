@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../../build/manual/layout';
 import { pageOf } from '../../../build/manual/markdown';
@@ -11,7 +11,7 @@ import { PACKAGE_FILE, packageAddress } from '../../../src/share/npm-package';
 import { MANUAL_TOPICS } from '../../../src/ui/manual-topics';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
-const sources = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
+const sources = globSync('*.md', { cwd: DOCS });
 
 const files = manualFiles(new Uint8Array());
 const textOf = (name: string): string => files.get(name) as string;

@@ -1,5 +1,5 @@
 /** The texts of the essay, the glossary and the lecture, and the pages that the build makes of them. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { partOf, readLecture } from '../../../build/essay/lecture.ts';
 import { essayFiles } from '../../../build/essay/pages.ts';
@@ -167,9 +167,11 @@ test('the homework is an assignment of existing tasks, as a link', async () => {
   expect(idsOfTasks(homework).flatMap((id) => puzzleSetOf(id)?.generator ?? [])).toEqual([2, 2, 2]);
   for (const id of homework.lessons)
     expect(existsSync(new URL(`../../../src/lessons/${id}`, import.meta.url)), id).toBe(true);
-  const bundled = readdirSync(new URL('../../../../crate/exercises', import.meta.url)).map((name) => ({
-    id: name.slice(3),
-  }));
+  const bundled = globSync('*', { cwd: new URL('../../../../crate/exercises', import.meta.url) }).map(
+    (name) => ({
+      id: name.slice(3),
+    }),
+  );
   const exercises = homework.exercises.filter((task) => puzzleSetOf(idOfExercise(task)) === null);
   expect(bundled).toEqual(expect.arrayContaining(exercises));
   expect(idsOfTasks(homework).reduce((sum, id) => sum + pointsOf(homework.points, id), 0)).toBe(100);

@@ -1,5 +1,5 @@
 /** A solution counts at the moment when the page pauses by itself. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
@@ -23,7 +23,7 @@ const read = (path: string): unknown => JSON.parse(readFileSync(new URL(path, EX
 const exerciseIn = (folder: string) => read(`${folder}/exercise.json`) as { id: string; kind: string };
 
 /** The other kinds are graded without the run on the stage. */
-const SOLUTIONS = readdirSync(EXERCISES)
+const SOLUTIONS = globSync('*', { cwd: EXERCISES })
   .filter((folder) => ['schedule', 'bug'].includes(exerciseIn(folder).kind))
   .flatMap((folder) =>
     readdirSync(new URL(folder, EXERCISES))

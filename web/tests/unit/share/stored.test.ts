@@ -2,7 +2,7 @@
  * Data stored by earlier releases (`tests/stored`): links, files and browser storage. All of it must open, and
  * keep fields that a later version may have added.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { opened, readScenario, runTowards } from '../../../cli/scenario';
@@ -35,7 +35,7 @@ const load = await realCore();
 load();
 
 const stored = (name: string): string => readFileSync(new URL(name, folder), 'utf8');
-const names = (ending: string): string[] => readdirSync(folder).filter((name) => name.endsWith(ending));
+const names = (ending: string): string[] => globSync(`*${ending}`, { cwd: folder });
 
 function good<T extends object>(read: T | BadInput): T {
   expect(read).not.toHaveProperty('message');
@@ -174,7 +174,7 @@ describe('a submission', () => {
   const judge = (submission: string, salt = '', own: string[] = []) =>
     askExercise({ ask: 'judge', submission, salt, own });
 
-  test.each(readdirSync(new URL('submissions/', folder)))('%s is solved', (name) => {
+  test.each(globSync('*', { cwd: new URL('submissions/', folder) }))('%s is solved', (name) => {
     expect(judge(stored(`submissions/${name}`)).verdict).toBe('solved');
   });
 

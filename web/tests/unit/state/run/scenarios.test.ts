@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenario, scenarios } from '../../../../src/state/run/scenario-list';
 import { FIRST_SCENARIO } from '../../../../src/state/run/scenarios';
@@ -29,7 +29,7 @@ describe('the bundled scenarios', () => {
 
   test('have a scenario for each rule as a group of its own', () => {
     const files = scenarios.filter(({ group }) => group === 'Broken rules').map(({ id }) => `${id}.json`);
-    expect(files.toSorted()).toEqual(readdirSync(new URL('rules/', folder)).toSorted());
+    expect(files.toSorted()).toEqual(globSync('*', { cwd: new URL('rules/', folder) }).toSorted());
   });
 
   test('begin with the one that a fresh page opens', async () => {
@@ -48,9 +48,9 @@ describe('the bundled scenarios', () => {
 
   test('every file of the folder is in the list', () => {
     const files = [
-      ...readdirSync(folder).filter((file) => file.endsWith('.json') && file !== 'index.json'),
+      ...globSync('*', { cwd: folder }).filter((file) => file.endsWith('.json') && file !== 'index.json'),
       ...['course', 'experiments', 'real', 'rules'].flatMap((group) =>
-        readdirSync(new URL(`${group}/`, folder)).map((file) => `${group}/${file}`),
+        globSync('*', { cwd: new URL(`${group}/`, folder) }).map((file) => `${group}/${file}`),
       ),
     ];
     const index = JSON.parse(readFileSync(new URL('index.json', folder), 'utf8')) as { file: string }[];
