@@ -57,6 +57,8 @@ jobs:
       contents: read
       pages: read
     env:
+      # The steps have different home folders.
+      npm_config_cache: /root/.npm
       # A private repository runs all tests only by hand or for a release. A teacher's fork publishes its site after the
       # quick tests, so that a browser update cannot block it.
       IS_QUICK: >-
@@ -69,10 +71,20 @@ jobs:
     outputs:
       is-for-pages: ${{ env.IS_FOR_PAGES }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
+      # A release is built from the sources alone.
+      - uses: actions/cache@v6
+        if: github.ref_type != 'tag'
+        with:
+          path: |
+            /usr/local/cargo/registry
+            /root/.npm
+            target
+          key: >-
+            linux-${{ env.IS_QUICK }}-${{ hashFiles('Cargo.*', 'web/package-lock.json', '.github/actions/tools/*') }}
       - run: >-
           cargo xtask test
           ${{ (env.IS_QUICK == 'true' && '--quick') || (github.event_name == 'pull_request' && '--ci') || '' }}
@@ -137,7 +149,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/download-artifact@v8

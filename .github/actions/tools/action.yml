@@ -17,7 +17,7 @@ runs:
       env:
         TOOLCHAIN: ${{ inputs.rust }}
     # The oldest Node that we support.
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
         package-manager-cache: false
