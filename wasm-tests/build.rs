@@ -1,11 +1,11 @@
 //! Writes the source that the tests include.
 
-use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
 fn main() {
-    write("recorded.rs", &recorded_scenarios());
+    // Without this, Cargo would run the script after every edit to a test, and compile all tests again.
+    println!("cargo::rerun-if-changed=build.rs");
 
     if env::var_os("CARGO_FEATURE_CHECK_EXERCISES").is_some() {
         for file in ["tickets.rs", "votes.rs", "lease.rs", "jobs.rs", "draw_once.rs", "save_everything.rs"] {
@@ -28,21 +28,4 @@ fn given_test(file: &str) -> String {
     let (helpers, test) = source.split_once("#[test]").expect("it has a test");
     let (_, body) = test.split_once("()").expect("the test is a function");
     format!("{}fn given_test(){body}", helpers.replace("//!", "//"))
-}
-
-/// There are no files to read in wasm, so the scenarios whose traces are recorded are built in.
-fn recorded_scenarios() -> String {
-    // No absolute path is stored, because Cargo does not run this again after the checkout has moved.
-    let recorded = Path::new("../crate/tests/trace_hashes.txt");
-    println!("cargo::rerun-if-changed={}", recorded.display());
-    let lines = fs::read_to_string(recorded).expect("the recorded traces are there");
-    let mut list = String::from("[\n");
-    for line in lines.lines() {
-        let file = line.split(' ').next().unwrap_or_default();
-        let (path, _) = file.split_once('#').unwrap_or((file, ""));
-        let full_path = format!(r#"concat!(env!("CARGO_MANIFEST_DIR"), "/../crate/", {path:?})"#);
-        writeln!(list, "({file:?}, include_str!({full_path}), {line:?}),").expect("memory takes it");
-    }
-    list.push(']');
-    list
 }

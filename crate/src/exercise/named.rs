@@ -1,10 +1,9 @@
 //! Lets an exercise refer to a bundled scenario by name.
 
-use include_dir::{Dir, include_dir};
-
 use crate::json::{BadInput, Json, to_json};
 
-static SCENARIOS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/scenarios");
+/// Each scenario's name and text.
+static SCENARIOS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
 /// A scenario's descriptive keys. The exercise has its own texts, and its version must not depend on these.
 const WORDS: [&str; 6] = ["title", "about", "section", "shows", "captions", "view"];
@@ -30,13 +29,8 @@ pub(super) fn inline_scenario(exercise: &mut Json) -> Result<(), BadInput> {
 
 /// The bundled scenario with this name, without its descriptive keys.
 fn scenario(name: &str) -> Option<Json> {
-    if name.contains('/') {
-        return None;
-    }
-    let in_folder = |folder: &str| SCENARIOS.get_file(format!("{folder}{name}.json"));
-    let file = ["", "experiments/", "real/", "rules/"].into_iter().find_map(in_folder)?;
-    // The index of scenarios is in the same folder, and is not an object.
-    let Json::Object(mut pairs) = Json::parse(file.contents_utf8()?).ok()? else { return None };
+    let (_, text) = SCENARIOS.iter().find(|(known, _)| *known == name)?;
+    let Json::Object(mut pairs) = Json::parse(text).ok()? else { return None };
     pairs.retain(|(key, _)| !WORDS.contains(&key.as_str()));
     Some(Json::Object(pairs))
 }

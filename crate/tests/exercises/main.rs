@@ -3,6 +3,9 @@
 //! A file beside an exercise is a submission without the common fields: it has the work, and the student's name if that
 //! matters. A near miss also has its expected verdict and reason.
 
+#[path = "../listing/mod.rs"]
+mod listing;
+
 use std::fs;
 use std::path::PathBuf;
 
@@ -23,9 +26,7 @@ fn exercise(text: &str) -> Exercise {
 /// The submissions beside an exercise whose names have this prefix.
 fn beside(exercise: &str, prefix: &str) -> Vec<(String, Json)> {
     let folder = folder().join(exercise);
-    let files = fs::read_dir(&folder).expect("the folder is there");
-    let mut files: Vec<_> = files.map(|file| file.expect("the folder lists").path()).collect();
-    files.sort();
+    let files: Vec<_> = listing::names_in(&folder).iter().map(|name| folder.join(name)).collect();
     let named = |path: &PathBuf| {
         let name = path.file_stem()?.to_str()?.to_owned();
         let json = || Json::parse(&fs::read_to_string(path).expect("it can be read")).expect("it is JSON");
@@ -58,11 +59,7 @@ fn judged(exercise: &Exercise, done: &Json) -> Judgement {
 
 #[test]
 fn every_folder_is_an_exercise_and_has_its_line() {
-    let mut folders: Vec<_> = fs::read_dir(folder())
-        .expect("the folder is there")
-        .map(|entry| entry.expect("it lists").file_name().into_string().expect("a name"))
-        .collect();
-    folders.sort();
+    let folders = listing::names_in(folder());
     assert_eq!(folders, BUNDLED.iter().map(|(name, _)| *name).collect::<Vec<_>>());
     for (name, text) in BUNDLED {
         let exercise = exercise(text);

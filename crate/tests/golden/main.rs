@@ -7,6 +7,8 @@
 //! `!` must fail.
 
 mod command;
+#[path = "../listing/mod.rs"]
+mod listing;
 mod replica;
 mod small_cluster;
 mod words;
@@ -22,10 +24,8 @@ const FOLDER: &str = "tests/golden/scripts";
 
 fn scripts() -> Vec<PathBuf> {
     let folder = Path::new(FOLDER);
-    let listing = fs::read_dir(folder).expect("the folder is there");
-    let mut files: Vec<_> = listing.map(|entry| entry.expect("the folder lists").path()).collect();
+    let mut files: Vec<_> = listing::names_in(folder).iter().map(|name| folder.join(name)).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "txt"));
-    files.sort();
     files
 }
 

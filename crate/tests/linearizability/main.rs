@@ -1,6 +1,8 @@
 //! The histories of the bundled scenarios are linearizable, unless a rule that protects clients is off.
 
 mod checker;
+#[path = "../listing/mod.rs"]
+mod listing;
 
 use std::fs;
 use std::path::PathBuf;
@@ -27,9 +29,7 @@ fn scenario(file: &str) -> Scenario {
 fn files(folders: &[&str]) -> Vec<String> {
     let mut files = Vec::new();
     for prefix in folders {
-        for entry in fs::read_dir(folder().join(prefix)).expect("the folder is there") {
-            let name = entry.expect("the folder lists").file_name();
-            let name = name.to_str().expect("the name is UTF-8");
+        for name in listing::names_in(folder().join(prefix)) {
             if name.ends_with(".json") && name != "index.json" {
                 files.push(format!("{prefix}{name}"));
             }

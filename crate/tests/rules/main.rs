@@ -4,9 +4,10 @@
 mod breaks;
 #[path = "../bundled/mod.rs"]
 mod bundled;
+#[path = "../listing/mod.rs"]
+mod listing;
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 
 use raft_playground::check::{Checker, Invariant};
@@ -28,12 +29,7 @@ struct Lesson {
 /// The scenarios of the folder, by their files.
 fn lessons() -> Vec<Lesson> {
     let folder = Path::new("scenarios/rules");
-    let mut lessons: Vec<Lesson> = fs::read_dir(folder)
-        .expect("the folder is there")
-        .map(|entry| lesson(&entry.expect("the folder lists").path()))
-        .collect();
-    lessons.sort_by(|one, other| one.file.cmp(&other.file));
-    lessons
+    listing::names_in(folder).iter().map(|name| lesson(&folder.join(name))).collect()
 }
 
 fn lesson(path: &Path) -> Lesson {

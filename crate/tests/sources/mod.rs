@@ -82,6 +82,9 @@ pub fn sources(folder: &str) -> Vec<Source> {
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the folder can be read") {
         let path = entry.expect("the entry can be read").path();
+        if path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b".")) {
+            continue;
+        }
         if path.is_dir() {
             collect(&path, files);
         } else if path.extension().is_some_and(|extension| extension == "rs") {
@@ -102,10 +105,10 @@ fn without_comments(text: &str) -> String {
 
 /// A type may declare its TypeScript form, as long as native builds leave that out.
 fn without_wasm_attributes(code: &str) -> String {
-    const START: &str = "#[cfg_attr(target_arch = \"wasm32\"";
+    const STARTS: [&str; 2] = ["#[cfg_attr(target_arch = \"wasm32\"", "#[cfg_attr(feature = \"typescript\""];
     let mut output = String::new();
     let mut rest = code;
-    while let Some(at) = squeezed_find(rest, START) {
+    while let Some(at) = STARTS.iter().filter_map(|start| squeezed_find(rest, start)).min() {
         output.push_str(&rest[..at]);
         let end = closing(&rest[at + 1..], '[', ']');
         rest = &rest[at + 1 + end..];

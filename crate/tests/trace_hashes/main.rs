@@ -1,12 +1,14 @@
 //! Same scenario, same seed, same actions: same trace, wherever it runs.
 //!
 //! `trace_hashes.txt` has one line per scenario, with the end of its run and its hash. This test checks the
-//! native headless driver against it. `wasm-tests` checks the same driver in Node and in Chromium, and
+//! native headless driver against it. `tests/facade` checks the same driver in Node and in Chromium, and
 //! `web/tests/unit/engine/run/trace-hashes.test.ts` checks the page's queue with the module that the page loads.
 //!
 //! After an intended change, `RECORD=1 cargo test --test trace_hashes` rewrites the file.
 
 mod headless;
+#[path = "../listing/mod.rs"]
+mod listing;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -29,13 +31,7 @@ const FOLDERS: [&str; 6] = [
 fn files() -> BTreeSet<String> {
     FOLDERS
         .iter()
-        .flat_map(|folder| {
-            let listing = fs::read_dir(folder).expect("the folder is there");
-            listing.map(move |entry| {
-                let name = entry.expect("the folder lists").file_name();
-                format!("{folder}/{}", name.to_str().expect("the name is UTF-8"))
-            })
-        })
+        .flat_map(|folder| listing::names_in(folder).into_iter().map(move |name| format!("{folder}/{name}")))
         .filter(|file| file.ends_with(".json") && file != "scenarios/index.json")
         .collect()
 }

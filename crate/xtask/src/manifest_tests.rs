@@ -1,4 +1,4 @@
-//! What our manifests mean for other people's projects and commands. No test here asks a registry.
+//! What our manifests mean for other people's projects and commands.
 
 use tinyjson::JsonValue;
 
@@ -13,11 +13,14 @@ fn list(value: &JsonValue) -> &[JsonValue] {
     value.get::<Vec<JsonValue>>().unwrap()
 }
 
+fn metadata() -> JsonValue {
+    output("cargo", &["metadata", "--no-deps", "--format-version", "1"]).unwrap().parse().unwrap()
+}
+
 /// A library's pin conflicts with its users' lock files. The build tool's pin holds only our own build to one version.
 #[test]
 fn only_the_build_tool_pins_a_version() {
-    let printed = output("cargo", &["metadata", "--no-deps", "--format-version", "1"]).unwrap();
-    let metadata: JsonValue = printed.parse().unwrap();
+    let metadata = metadata();
 
     let mut pins = Vec::new();
     for package in list(&metadata["packages"]) {
@@ -32,13 +35,34 @@ fn only_the_build_tool_pins_a_version() {
 }
 
 #[test]
+fn cargo_test_in_the_top_folder_tests_every_member() {
+    let metadata = metadata();
+    assert_eq!(
+        list(&metadata["workspace_default_members"]).len(),
+        list(&metadata["workspace_members"]).len()
+    );
+}
+
+#[test]
+fn the_first_test_of_a_cluster_does_not_build_the_page() {
+    let tree = ["tree", "--package=wasm-tests", "--target=wasm32-unknown-unknown", "--prefix=none"];
+    let packages = output("cargo", &tree).unwrap();
+
+    assert!(packages.contains("playground-cluster v"), "{packages}");
+    for unused in ["raft-playground v", "playground-what-if v", "tsify v", "proptest v"] {
+        assert!(!packages.contains(unused), "{unused}");
+    }
+}
+
+#[test]
 fn the_line_that_wasm_pack_quotes_in_the_top_folder_says_what_to_type() {
     let manifest = project::read(&project::root().join("Cargo.toml")).unwrap();
     assert!(manifest.lines().next().unwrap().ends_with("wasm-pack test --node wasm-tests"));
 }
 
 #[test]
-fn npm_run_build_also_compiles_the_cores() {
+fn npm_run_build_and_npm_test_also_compile_the_cores() {
     let package: JsonValue = project::read(&project::web().join("package.json")).unwrap().parse().unwrap();
     assert_eq!(text(&package["scripts"]["build"]), "cargo xtask build");
+    assert_eq!(text(&package["scripts"]["test"]), "cargo xtask test --quick");
 }

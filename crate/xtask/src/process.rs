@@ -47,7 +47,6 @@ pub fn prefer_programs_in(folder: &Path) {
 fn search_path() -> OsString {
     let mut folders = PREFERRED.lock().unwrap_or_else(PoisonError::into_inner).clone();
     folders.push(project::tools().join("bin"));
-    folders.push(project::tools().join("conda").join("bin"));
     folders.push(project::web().join("node_modules").join(".bin"));
     let inherited = std::env::var_os("PATH").unwrap_or_default();
     folders.extend(std::env::split_paths(&inherited));

@@ -78,10 +78,11 @@ pub fn go_module() -> PathBuf {
 pub const GO_PACKAGES: [&str; 6] =
     ["./host", "./instrumenter", "./lab/...", "./names", "./observe", "./recorder"];
 
-/// The files and folders in a folder, sorted. A missing folder has none.
+/// The files and folders in a folder, sorted, without hidden ones. A missing folder has none.
 pub fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    let visible = entries.filter(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
+    let mut paths: Vec<PathBuf> = visible.map(|entry| entry.path()).collect();
     paths.sort();
     paths
 }

@@ -7,8 +7,9 @@ use std::{env, fs, io};
 
 use crate::{Outcome, project};
 
-/// Folders that tools write. The lock files stand for the packages in them.
-const GENERATED: [&str; 6] = [".git", "target", "node_modules", "dist", "test-results", "corpus"];
+/// What tools write. The lock files stand for the packages in them.
+const GENERATED: [&str; 7] =
+    [".git", ".DS_Store", "target", "node_modules", "dist", "test-results", "corpus"];
 
 /// The addresses that web/build/site/about.ts writes into the site.
 pub const VARIABLES: [&str; 2] = ["RAFT_PLAYGROUND_SITE_URL", "RAFT_PLAYGROUND_REPOSITORY_URL"];

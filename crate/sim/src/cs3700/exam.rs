@@ -43,7 +43,7 @@ pub struct Exam {
 
 /// What the host has to do.
 #[derive(Debug, Default, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct ExamOutput {
     /// The replica that just said hello: send its datagrams to where this one came from.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -54,11 +54,11 @@ pub struct ExamOutput {
     pub kill: Vec<String>,
     /// Why the datagram counts as incorrect, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
+    #[cfg_attr(feature = "typescript", tsify(type = "InputError"))]
     pub incorrect: Option<BadInput>,
     /// A likely mistake in a datagram that was accepted anyway.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
+    #[cfg_attr(feature = "typescript", tsify(type = "InputError"))]
     pub odd: Option<BadInput>,
     /// When to call `tick`, in ms; none once the exam is over.
     pub deadline: Option<f64>,
@@ -66,7 +66,7 @@ pub struct ExamOutput {
 
 /// A datagram for a replica.
 #[derive(Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct OutgoingDatagram {
     /// The replica's address.
     pub to: String,

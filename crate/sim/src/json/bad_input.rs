@@ -18,7 +18,7 @@ struct Details {
 
 /// Where an input was refused, and what is allowed there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct InputError {
     /// "scenario.network.loss", or "line 3, column 7" if the text is not JSON.
     pub place: String,

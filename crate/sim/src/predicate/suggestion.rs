@@ -15,7 +15,7 @@ use super::value::Kind;
 
 /// One completion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Suggestion {
     /// As it is typed.
     pub word: String,
@@ -25,7 +25,7 @@ pub struct Suggestion {
 
 /// Completions for an expression that is being typed.
 #[derive(Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct SuggestionsView {
     /// How many characters at the end of the text a word replaces.
     begun: usize,

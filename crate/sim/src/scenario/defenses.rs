@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// One defense of a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum Defense {
     /// The node's clock runs on during a pause. Without this, time is counted in ticks, and a lease outlives a pause.
     ClockRunsInPause,

@@ -68,30 +68,30 @@ struct Waiting {
 
 /// What the host of a replica has to do.
 #[derive(Debug, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null, hashmap_as_object))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null, hashmap_as_object))]
 pub struct Output {
     /// Make these durable, in this order, before any of the messages leaves.
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "Wire.Write[]"))]
+    #[cfg_attr(feature = "typescript", tsify(type = "Wire.Write[]"))]
     pub writes: Vec<Json>,
     /// Send these. They are in the CS 3700 wire form.
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "Wire.Message[]"))]
+    #[cfg_attr(feature = "typescript", tsify(type = "Wire.Message[]"))]
     pub messages: Vec<Json>,
     /// When to call `tick`, in ms on the host's clock; `None` if no timer is running.
     pub deadline: Option<f64>,
     /// Why the input was refused, if it was. Then nothing has changed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(target_arch = "wasm32", tsify(type = "InputError"))]
+    #[cfg_attr(feature = "typescript", tsify(type = "InputError"))]
     pub refused: Option<BadInput>,
 }
 
 /// The state of a replica, for display.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Status {
     id: String,
     #[cfg_attr(
-        target_arch = "wasm32",
+        feature = "typescript",
         tsify(type = "'follower' | 'pre-candidate' | 'candidate' | 'leader'")
     )]
     role: &'static str,

@@ -23,7 +23,7 @@ use super::shiviz::Shiviz;
 
 /// The format of a journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum Form {
     /// One JSON object per line.
     #[serde(rename = "ndjson")]

@@ -127,7 +127,7 @@ pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micr
 /// What users can jump to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum Landmark {
     /// An election is won.
     Election,

@@ -26,7 +26,7 @@ pub(super) fn has_own_machine(cluster: &Cluster) -> bool {
 /// The topic of a record, by which the page filters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum Topic {
     /// Roles, terms and membership.
     Election,

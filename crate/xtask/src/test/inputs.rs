@@ -52,7 +52,7 @@ pub const RUST: Inputs = Inputs { unread: &[&["web"], TEXTS], shared: &["crate/r
 /// The other crates' tests read the manual and the lessons.
 pub const RUST_TESTS: Inputs = Inputs { unread: &[&["web"]], shared: &["crate", "wasm-tests"], ..EVERYTHING };
 
-pub const WASM: Inputs = Inputs { shared: &["wasm-tests"], tools: chromium, ..RUST };
+pub const WASM: Inputs = Inputs { shared: &["wasm-tests", "crate/tests/facade"], tools: chromium, ..RUST };
 
 /// A type that changes in one module can break any other. So can a JSON file that a module imports from a crate.
 pub const TYPES: Inputs =

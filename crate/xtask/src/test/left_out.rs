@@ -68,7 +68,9 @@ pub fn other_titles() -> String {
 }
 
 pub fn print() {
-    println!("\n── left out by --ci\nthe large samples of seeded tests\nthe main commands on the full build");
+    println!(
+        "\n── left out by --ci\nthe large samples of seeded tests\nthe quick build, which `cargo xtask test --quick` uses"
+    );
     for entry in LEFT_OUT {
         match entry {
             Suite(name) => println!("the suite {name}"),

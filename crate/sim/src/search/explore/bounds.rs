@@ -9,7 +9,7 @@ pub(super) const MAX_REPLICAS: u8 = 5;
 /// Which schedules are tried. Each number is the most that one schedule has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Bounds {
     /// The size of the cluster.
     pub replicas: u8,

@@ -49,7 +49,7 @@ pub const BREAKS_WITHOUT_LOSS: &str = "An invariant breaks, but no data loss was
 /// How far an exploration is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum ExploreStatus {
     /// There are more states to visit.
     Running,
@@ -68,7 +68,7 @@ pub enum ExploreStatus {
 /// What an exploration has found so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct ExploreReport {
     /// How far it is.
     pub status: ExploreStatus,
@@ -87,7 +87,7 @@ pub struct ExploreReport {
 
 /// A shortest schedule that breaks an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct ExploreFault {
     /// The invariant.
     pub name: &'static str,
@@ -103,7 +103,7 @@ pub struct ExploreFault {
 
 /// A step of a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct ExploreStep {
     /// Its time in the scenario, in µs.
     pub at: u64,

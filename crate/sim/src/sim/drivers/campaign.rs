@@ -28,7 +28,7 @@ const LONGEST_DELIVERY: Micros = Micros(1_000_000);
 /// What the caller does next. The first two are the actions of these names, on the candidate.
 #[derive(Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub enum CampaignStep {
     /// Fire the candidate's election timer.
     TimeOut,

@@ -29,21 +29,21 @@ fn runs(snapshot: &Snapshot, edited: &str, title: &str, test: Option<&str>) -> b
 #[test]
 fn each_kind_of_input_runs_a_test_that_reads_it() {
     let readers = [
-        ("web/docs/predicates.md", "native (other crates)", None),
-        ("README.md", "native (other crates)", None),
+        ("web/docs/predicates.md", "native (libraries)", None),
+        ("README.md", "native (libraries)", None),
         ("README.md", "web", Some("build/manual")),
-        ("web/src/lessons/rules/card.md", "native (other crates)", None),
+        ("web/src/lessons/rules/card.md", "native (libraries)", None),
         ("web/docs/store.md", "page (other flows)", Some("store-guide")),
         ("web/src/share/link.ts", "cli (main commands)", Some("library")),
         ("web/cli/lin/lin.ts", "cli (main commands)", Some("lin")),
         ("web/examples/udp-replica.mjs", "cli (full build)", Some("udp-replicas")),
-        ("crate/scenarios/figure-8.json", "native (other crates)", None),
-        ("crate/scenarios/figure-8.json", "build", Some("trace-hashes")),
+        ("crate/scenarios/figure-8.json", "native (libraries)", None),
+        ("crate/scenarios/figure-8.json", "web", Some("trace-hashes")),
         ("web/tests/stored/manual-addresses.txt", "web", Some("build/manual")),
         ("web/tests/stored/writes-1.9.jsonl", "cli (main commands)", Some("library")),
         ("web/tests/person.ts", "page (main flows)", Some("requests")),
         ("web/tests/person.ts", "e2e (other flows)", Some("keyboard")),
-        ("crate/tests/sample/mod.rs", "native (other crates)", None),
+        ("crate/tests/sample/mod.rs", "native (libraries)", None),
         ("web/package-lock.json", "e2e (other flows)", Some("offline")),
         ("Cargo.lock", "programs", Some("pinned")),
         ("crate/raft/src/lib.rs", "programs", Some("pinned")),
@@ -76,7 +76,7 @@ fn a_panel_or_a_page_of_the_manual_does_not_run_the_long_suites() {
             assert!(!runs(&PROJECT, edited, title, test), "{edited} runs {title} {test:?}");
         }
     }
-    assert!(!runs(&PROJECT, "web/src/panels/page/help.tsx", "native (other crates)", None));
+    assert!(!runs(&PROJECT, "web/src/panels/page/help.tsx", "native (libraries)", None));
     assert!(!runs(&PROJECT, "web/docs/store.md", "page (other flows)", Some("timeline")));
 }
 

@@ -1,4 +1,5 @@
-//! Tests of the facade for every environment, one module per claim.
+//! Tests of the facade, one module per claim. `cargo xtask test wasm` runs them in Node and in Chromium.
+#![cfg(target_arch = "wasm32")]
 
 mod boundary;
 mod explanations;

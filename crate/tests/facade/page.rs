@@ -42,7 +42,7 @@ pub mod flight {
 }
 
 /// A leader that crashes, with clients that ask.
-pub const LEADER_CRASH: &str = include_str!("../../../crate/scenarios/leader-crash.json");
+pub const LEADER_CRASH: &str = include_str!("../../scenarios/leader-crash.json");
 
 const WORD: u32 = 8;
 

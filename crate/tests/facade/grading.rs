@@ -7,7 +7,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 use super::page::{Page, get, shape};
 
-const TEST: &str = include_str!("../../../crate/scenarios/course/partition-3.json");
+const TEST: &str = include_str!("../../scenarios/course/partition-3.json");
 
 fn report(profile: Option<&str>) -> JsValue {
     grade_test(TEST, 3.0, profile.map(Into::into)).expect("it is graded").into()
