@@ -5,8 +5,7 @@ import {
   columnNamed,
   fillGradebook,
   gradeColumns,
-  maximumOf,
-  proposedMaximum,
+  knownMaximum,
   refusalOf,
   type DecimalMark,
   type GradeColumn,
@@ -43,6 +42,7 @@ import { plain, warn } from '../output';
 import { Failure } from '../status';
 import { cluesOf, needsAcceptance } from '../../src/grading/class/students/students';
 import { refuseUnknownAssignment } from './homework';
+import { differingLines, replaceOption, replacesFor } from './filled-cells';
 import { matchOptions, waitingLines, withChosenMatches, type MatchChoices } from './matches';
 import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
 
@@ -64,6 +64,7 @@ export const gradeOptions = {
     'yes|no',
     'whether to scale the totals to the maximum that the class list states, or enter them as they are',
   ),
+  'replace-grade': replaceOption,
   'decimal-mark': value('point|comma', 'the decimal mark of a class list with semicolons that shows none'),
   feedback: value('FOLDER', 'also write a text file per student, with the reason for each score'),
   latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
@@ -76,6 +77,8 @@ export interface GradeOutput extends MatchChoices {
   outOf: number | undefined;
   scales: boolean | undefined;
   decimalMark: DecimalMark | undefined;
+  /** The values of `--replace-grade`. */
+  replaced: readonly string[];
   file: string;
   feedback: string | undefined;
   /** For the feedback. */
@@ -198,6 +201,7 @@ export async function gradeOutputOf(
     matches: values.match ?? [],
     sameName: meaningOf('same-name', values['same-name'], { one: 'one', several: 'several' } as const),
     confirmsSuggestions: values['confirm-suggestions'] === true,
+    replaced: values['replace-grade'] ?? [],
     outOf: maximumIn(values),
     scales: meaningOf('scale', values.scale, { yes: true, no: false }),
     decimalMark: meaningOf('decimal-mark', values['decimal-mark'], { point: '.', comma: ',' } as const),
@@ -221,6 +225,7 @@ export async function gradeOutputOf(
       'confirm-suggestions',
       'out-of',
       'scale',
+      'replace-grade',
       'decimal-mark',
     ] as const;
     const misplaced = forClassList.find((option) => values[option] !== undefined && values[option] !== false);
@@ -245,10 +250,10 @@ function gradebookOf(
   const classList = choice ? classListIn(read, cluesOf([], ''), choice) : read;
   if ('place' in classList) throw new Failure(`${file}: ${classList.place}: ${classList.message}`);
 
-  const refusal = refusalOf(classList);
+  const column = columnIn(classList, columnName, assignment);
+  const refusal = refusalOf(classList, column);
   if (refusal) throw new Failure(plain(`${file}: ${refusal}`));
 
-  const column = columnIn(classList, columnName, assignment);
   const canAdd = canAddColumn(classList);
   if (column !== null && (column.index !== null || canAdd)) return { classList, column, choice };
 
@@ -390,7 +395,7 @@ function warnOfRemarks(
   }
 }
 
-/** Adds to `doubts` the totals that wait for the teacher. */
+/** Adds to `doubts` the totals and the filled cells that wait for the teacher. */
 export async function writeGrades(
   results: readonly Result[],
   marks: Marks,
@@ -412,7 +417,7 @@ export async function writeGrades(
   warnOfRemarks(classTable, wanted);
   doubts.push(...waitingLines(classTable, classList));
 
-  await writeClassTable(classTable, wanted);
+  await writeClassTable(classTable, wanted, doubts);
   if (feedback === undefined) return;
 
   // A project's tests have only their names.
@@ -446,13 +451,13 @@ function maximumFor(
   { outOf, scales }: GradeOutput,
 ): number | string {
   if (outOf !== undefined) return outOf;
-  if (scales === false || column.index === null) return max;
+  if (scales === false) return max;
 
   const asTheyAre = '--scale no to enter them as they are';
-  if (Number.isNaN(maximumOf(classList, column)))
+  const stated = knownMaximum(classList, column, max);
+  if (stated === null)
     return `The list states no maximum for "${column.heading}", and the totals are out of ${max}. Add --out-of with the column's maximum to scale them, or ${asTheyAre}.`;
 
-  const stated = proposedMaximum(classList, column, max);
   if (scales || stated === max) return stated;
   return `"${column.heading}" is out of ${stated}, but the totals are out of ${max}. Add --scale yes to scale them, or ${asTheyAre}.`;
 }
@@ -460,7 +465,7 @@ function maximumFor(
 const ASKS_DECIMAL_MARK =
   'The class list has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
 
-async function writeClassTable(classTable: ClassTable, wanted: GradeOutput): Promise<void> {
+async function writeClassTable(classTable: ClassTable, wanted: GradeOutput, doubts: string[]): Promise<void> {
   const { file, gradebook, decimalMark } = wanted;
   if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
 
@@ -469,14 +474,16 @@ async function writeClassTable(classTable: ClassTable, wanted: GradeOutput): Pro
   if (typeof outOf === 'string') throw refusal(outOf);
 
   const { classList, column } = gradebook;
-  const { text, filled, warnings, pasteAdvice } = fillGradebook(classList, classTable, column, {
+  const { text, filled, differing, warnings, pasteAdvice } = fillGradebook(classList, classTable, column, {
     outOf,
     decimalMark,
+    replaces: replacesFor(wanted.replaced, classList),
   });
-  if (text === null) throw refusal(ASKS_DECIMAL_MARK);
+  if (text === null) throw refusal(refusalOf(classList, column) ?? ASKS_DECIMAL_MARK);
 
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
+  doubts.push(...differingLines(differing, classList));
 
   for (const note of notesOnColumns(classList, classTable)) warn(plain(note));
 

@@ -107,10 +107,15 @@ function choiceReader(classList: ClassList | null): (student: string) => Choice[
     };
   }
 
+  const rowsNamed = recipientReader(classList);
+  return (student) => (student === 'nobody' ? [student] : rowsNamed(student));
+}
+
+/** Returns a function that finds the rows or teams that an option names. */
+export function recipientReader(classList: ClassList): (student: string) => Recipient[] {
   const index = new ListIndex(classList);
   const teamsNamed = teamFinder(classList);
   return (student) => {
-    if (student === 'nobody') return [student];
     if (student.startsWith('team ') && teamsNamed(student.slice(5)).length > 0)
       return teamsNamed(student.slice(5));
 
@@ -120,15 +125,11 @@ function choiceReader(classList: ClassList | null): (student: string) => Choice[
   };
 }
 
-/** Lists each total that waits, with the option that confirms each of its candidates. */
-export function waitingLines(classTable: ClassTable, classList: ClassList | null): string[] {
-  const all = matchedWorkIn(classTable, classList !== null);
-  const waiting = all.filter(({ waits }) => waits);
-  if (waiting.length === 0) return [];
-
-  // An ID still fits after the list is sorted again.
+/** Returns a function that names a row or a team for an option. An ID still fits after the list is sorted again. */
+export function choiceWriter(classList: ClassList | null): (recipient: Recipient) => string {
   const choiceOf = choiceReader(classList);
-  function wordFor({ entries, team }: Recipient): string {
+
+  return ({ entries, team }) => {
     if (team !== undefined) return `team ${team}`;
 
     const [entry] = entries;
@@ -136,8 +137,16 @@ export function waitingLines(classTable: ClassTable, classList: ClassList | null
       (word) => word !== '' && choiceOf(word).length === 1,
     );
     return unique ?? `row ${entry!.row + 1}`;
-  }
+  };
+}
 
+/** Lists each total that waits, with the option that confirms each of its candidates. */
+export function waitingLines(classTable: ClassTable, classList: ClassList | null): string[] {
+  const all = matchedWorkIn(classTable, classList !== null);
+  const waiting = all.filter(({ waits }) => waits);
+  if (waiting.length === 0) return [];
+
+  const wordFor = choiceWriter(classList);
   const lines = waiting.flatMap(({ submitter, earned, candidates, hasClassmateName, caution }) => {
     const option = (student: string): string => `  --match ${quoted(`${handleOf(submitter)}=${student}`)}`;
     const typed = submitter.typed.map((name) => `“${name}”`).join(' and ') || 'nothing';

@@ -26,6 +26,7 @@ import {
 } from './grades';
 import { refuseUnknownAssignment } from './homework';
 import { applyMarks, itemLines } from './marks';
+import { withOtherAssignmentsAside } from './other-assignments';
 import { plain, print, warn } from '../output';
 import { Failure, FOUND, OK } from '../status';
 import { resultAsJson } from './result-json';
@@ -62,16 +63,22 @@ export async function checkFiles({ csv, gradescope, json, grades }: Wanted): Pro
  * pipe ends the program. A failed write does not stop the other outputs.
  */
 export async function outputResults(
-  unmarked: readonly Result[],
+  found: readonly Result[],
   wanted: Wanted,
   gradeOutput?: GradeOutput,
   {
-    titles = titlesIn(unmarked),
+    titles = titlesIn(found),
     marks: storedMarks = new Map(),
   }: { titles?: ReadonlyMap<string, string>; marks?: Marks } = {},
 ): Promise<number> {
+  const { results: unmarked, skipped } = withOtherAssignmentsAside(
+    found,
+    gradeOutput?.skipped ?? [],
+    gradeOutput !== undefined,
+  );
+
   const failures: string[] = [];
-  let grades = gradeOutput && withClassListFor(unmarked, gradeOutput);
+  let grades = gradeOutput && withClassListFor(unmarked, { ...gradeOutput, skipped });
   let marks = storedMarks;
   try {
     if (grades) marks = withMatchOptions(unmarked, marks, grades);

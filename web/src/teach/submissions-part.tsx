@@ -11,6 +11,7 @@ import { DropHere } from '../ui/drop-here';
 import { filesOfDrop, filesOfInput } from '../panels/files/dropped';
 import {
   cancel,
+  chosenResults,
   clear,
   gradeAll,
   judgedWith,
@@ -30,7 +31,13 @@ import {
   wrongSalt,
 } from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
-import { droppedAssignment, isReadyHomework, results, setUpAssignment } from './assignment/graded-assignment';
+import {
+  droppedAssignment,
+  gradedNames,
+  isReadyHomework,
+  results,
+  setUpAssignment,
+} from './assignment/graded-assignment';
 import { choices, choose } from './assignment/grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
 import { view, type View } from './marking/queue';
@@ -44,7 +51,6 @@ import {
   canSaveTotals,
   exportFiles,
   exportClassTable,
-  gradedNames,
   rows,
 } from './submissions/class-table-state';
 import { ClassTableView } from './class-table/class-table';
@@ -101,7 +107,10 @@ export function Submissions() {
               picked={takePicked}
             />
             <FilePicker label="Choose files…" accept={GRADING_FILES} picked={takePicked} />
-            {!busy && !stale && left === 0 && results.value.some(({ verdict }) => verdict === 'unjudged') ? (
+            {!busy &&
+            !stale &&
+            left === 0 &&
+            chosenResults.value.some(({ verdict }) => verdict === 'unjudged') ? (
               <button onClick={() => void gradeAll()}>Grade again</button>
             ) : null}
             {stale || left > 0 ? (

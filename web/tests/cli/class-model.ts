@@ -32,6 +32,8 @@ interface Answer extends Sender {
 interface Decision {
   points: number | null;
   keptFor: number | null;
+  /** Whether the key rejected the answer when the teacher decided. */
+  wasWrong: boolean;
 }
 
 const isSameAnswer = (one: Answer, other: Answer): boolean =>
@@ -42,6 +44,10 @@ export class Homework {
   readonly versions: Version[][];
   /** The gradebook's column, if the teacher has chosen one for this homework. */
   column: string | null = null;
+  /** Whether she has set her other options for it. */
+  hasChosen = false;
+  /** The columns in which she has ever saved its grades. */
+  readonly savedColumns = new Set<string>();
   /** The answers on the table, oldest first. */
   answers: Answer[] = [];
 
@@ -111,7 +117,13 @@ export class Homework {
   }
 
   #decide(answer: Answer, change: Partial<Decision>): void {
-    this.#decisions.push({ ...answer, ...this.#decisionOn(answer), ...change });
+    const wasWrong = !this.#isRight(answer);
+    this.#decisions.push({ ...answer, ...this.#decisionOn(answer), wasWrong, ...change });
+  }
+
+  #isRight(answer: Answer): boolean {
+    const seen = this.#versionOf(answer);
+    return answer.value === (seen.isLost ? this.versions[answer.question]!.at(-1)! : seen).key;
   }
 
   #decisionOn(answer: Answer): Decision {
@@ -120,7 +132,13 @@ export class Homework {
     );
 
     const meaning = this.#newest(answer.question);
-    return { points: latest?.points ?? null, keptFor: latest?.keptFor === meaning ? meaning : null };
+    const keptFor = latest?.keptFor === meaning ? meaning : null;
+    const wasWrong = latest?.wasWrong ?? false;
+
+    // Points for a wrong answer lapse once the key accepts it.
+    const isGradedByKey = !this.#versionOf(answer).isLost || keptFor !== null;
+    const hasLapsed = wasWrong && isGradedByKey && this.#isRight(answer);
+    return { points: hasLapsed ? null : (latest?.points ?? null), keptFor, wasWrong };
   }
 
   #pointsFor(answer: Answer): number | null {
@@ -129,8 +147,7 @@ export class Homework {
     if (points !== null) return points;
     if (seen.isLost && keptFor === null) return null;
 
-    const { key } = seen.isLost ? this.versions[answer.question]!.at(-1)! : seen;
-    return Number(answer.value === key || this.#accepted.some((one) => isSameAnswer(one, answer)));
+    return Number(this.#isRight(answer) || this.#accepted.some((one) => isSameAnswer(one, answer)));
   }
 
   /** Null for a blank. */

@@ -12,6 +12,7 @@ import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { ownTexts, type Assignment } from '../../src/share/assignment';
 import { assignmentFileOf, readAssignmentFile, readAssignmentLink } from '../../src/share/assignment-link';
 import { logsBlock } from '../../src/share/text-blocks';
+import { workKeys, writeWork } from '../../src/state/browser/saved-work';
 import { newTask, type Task } from '../../src/teach/own-task/task';
 import { fileOf, keysOfTask } from '../../src/teach/own-task/task-file';
 import { editAssignment, switchTo } from '../../src/teach/assignment/assignments';
@@ -38,6 +39,9 @@ import {
   awaitsColumns,
   canExport,
   exportGradebook,
+  gradeColumn,
+  outOfText,
+  typeOutOf,
   classList,
   classTable,
 } from '../../src/teach/submissions/class-table-state';
@@ -110,6 +114,8 @@ beforeEach(async () => {
   verdicts.clear();
   await clearTable();
   store.deleteMarksForQuestions([...store.marks.value.values()]);
+  for (const [, name] of workKeys().map((key) => key.split('grade-column ')))
+    if (name) writeWork(`raft-playground.grade-column ${name}`, null);
   form.fillIn(form.parseForm({ ...form.NEW_FORM, identity: `homework-${attachment}`, title: 'Homework' }));
   formSalt.value = SALT;
   rememberShared(null);
@@ -334,9 +340,9 @@ test('an accepted answer does not reach another assignment with the same task', 
   await upload('Ben', { when: '8' }, {});
 
   overrule.setAnswerAccepted(groupsOf('when')[0]!, true);
-  expect(totals()).toEqual([null, 1]);
+  expect(totals()).toEqual([1]);
   form.identity.value = first;
-  expect(totals()).toEqual([0, null]);
+  expect(totals()).toEqual([0]);
 });
 
 test('a task without an answer can have points too', async () => {
@@ -591,6 +597,7 @@ test('pasted cells are saved with commas and a byte order mark', async () => {
   await upload('Ana', { when: '7' }, {});
   setClassList('ID\tName\tGrade\n101\tAna\t\n102\tWu, Bo\t');
   confirmFirstColumns();
+  typeOutOf('10');
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toBe('\ufeffID,Name,Grade\r\n101,Ana,1\r\n102,"Wu, Bo",\r\n');
 });
@@ -613,13 +620,64 @@ test('a column that has one assignment’s grades is not suggested for another',
   await drop('grades.csv', 'ID,Name,Grade\n101,Ana,\n');
   await upload('Ana', { when: '7' }, {});
   confirmFirstColumns();
+  typeOutOf('10');
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toContain('101,Ana,1');
 
   form.identity.value = 'next-week';
   await upload('Ana', { when: '8' }, {});
+  expect(gradeColumn.value).toBeNull();
+});
+
+test('a column’s maximum is asked for once, and again for another class', async () => {
+  await upload('Ana', { when: '7' }, {});
+  await drop('grades.csv', 'ID,Name,Grade\n101,Ana,\n');
+  confirmFirstColumns();
+  outputs.length = 0;
   exportGradebook();
-  expect(outputs).toEqual([]);
+  expect([outOfText.value, outputs]).toEqual(['', []]);
+
+  typeOutOf('100');
+  exportGradebook();
+  const saved = outputs.pop()!;
+  await clearTable();
+  await upload('Ana', { when: '7' }, {});
+  await drop('saved.csv', saved);
+  exportGradebook();
+  expect([saved, outputs.pop()]).toEqual(['ID,Name,Grade\n101,Ana,10\n', saved]);
+
+  await drop('other.csv', 'ID,Name,Grade\n301,Di,\n');
+  expect(outOfText.value).toBe('');
+});
+
+test('credit for a wrong answer lapses once the key accepts it, but later points hold', async () => {
+  await upload('Ana', { when: '8' }, {});
+  overrule.overrideItem(cellOf(0), 'when', 0.5, 'Almost.');
+
+  await edit({ when: 8 });
+  await showTable();
+  expect(totals()).toEqual([1]);
+  expect(remarksOf(0, 'lapsed')).toEqual([expect.stringContaining('your corrected key accepts the answer')]);
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
+
+  overrule.overrideItem(cellOf(0), 'when', 0.5, 'Copied.');
+  expect(totals()).toEqual([0.5]);
+});
+
+test('credit for a whole task lapses once the key accepts all its answers, but a penalty holds', async () => {
+  async function setKey(value: number): Promise<void> {
+    const asks = STRAGGLER.asks.slice(0, 2);
+    await addOwn('task', sealed({ asks }, '', { ...KEYS, asks: [KEYS.asks[0]!, { id: 'when', value }] }));
+  }
+
+  await setKey(7);
+  for (const name of ['Ana', 'Ben']) await upload(name, { who: 's2 s3', when: '8' });
+  overrule.overrideTask(cellOf(0).files, 0.9, '');
+  overrule.overrideTask(cellOf(1).files, 0.5, 'Late.');
+
+  await setKey(8);
+  await showTable();
+  expect(totals()).toEqual([6, 3]);
 });
 
 test.for([['salt', 'course'], ['course', 'salt'], ['course salt']])(
@@ -843,7 +901,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
   function chooseColumn(): void {
     const heading = oneOf(COLUMNS);
-    graded.model.column = heading;
+    Object.assign(graded.model, { column: heading, hasChosen: true });
     choose({
       column: { heading, index: 5 + COLUMNS.indexOf(heading) },
       showsAnswers: true,
@@ -883,7 +941,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
   async function clearAndSendAgain(): Promise<void> {
     await clearTable();
-    for (const { model } of weeks) Object.assign(model, { answers: [], column: null });
+    for (const { model } of weeks) Object.assign(model, { answers: [], column: null, hasChosen: false });
     await drop('gradebook.csv', GRADEBOOK);
 
     // The first submission on an empty table chooses the assignment.
@@ -935,7 +993,14 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
     await showTable();
     expect(totalsIn(tableAsCsv(classTable.value)), `totals in round ${round}`).toEqual(expected());
 
-    const { column } = graded.model;
+    // The page returns to the column that has this week's grades, unless the other week has taken it.
+    const { model } = graded;
+    const [saved, ...others] = model.savedColumns;
+    if (saved && others.length === 0 && weeks.every((week) => week.model.column !== saved))
+      model.column ??= saved;
+
+    const { column } = model;
+    if (column) model.savedColumns.add(column);
     outputs.length = 0;
     // The page asks if only single files have arrived.
     if (awaitsColumns.value) confirmFirstColumns();
@@ -943,7 +1008,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
     expect(outputs.map(gradesIn), `gradebook in round ${round}`).toEqual(
       column ? [expectedGrades(column)] : [],
     );
-    expect(choices.value).toMatchObject({ showsAnswers: column !== null, countsLatest: column !== null });
+    expect(choices.value).toMatchObject({ showsAnswers: model.hasChosen, countsLatest: model.hasChosen });
   }
 
   await writeFile(at('gradebook.csv'), GRADEBOOK);

@@ -159,6 +159,21 @@ export function weekOf(seed: number, troubles: readonly Trouble[]): Week {
   return { people, zips, list, isOnMoodle, answers };
 }
 
+/** Everybody's zip for the week before, also of those who skip this week. Moodle gives them other numbers. */
+export function zipsOfLastWeek({ people, zips, isOnMoodle }: Week): Zip[] {
+  return people.map(({ number, name }) => {
+    const folder = isOnMoodle ? `last.zip/${name}_${401 + number}_assignsubmission_file` : 'class';
+    return {
+      path: `${folder}/week-4 (${number}).zip`,
+      owners: [number],
+      typed: name,
+      profile: zips.find(({ owners }) => owners[0] === number)?.profile,
+      quiz: { isRight: true, text: `Last week’s text of ${number}.` },
+      run: { points: 10, digest: `last run of ${number}` },
+    };
+  });
+}
+
 /** What the teacher decides for one person or team. */
 export interface Decision {
   owners: number[];

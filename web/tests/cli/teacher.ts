@@ -19,7 +19,7 @@ import { matchedWorkIn, singleSuggestions } from '../../src/grading/class/class-
 import { feedbackWriter, getsFeedback } from '../../src/grading/feedback/feedback';
 import { BLANK, type Result } from '../../src/grading/results';
 import { workbookOf } from '../workbooks';
-import type { Decision, Person, Week, Zip } from './people';
+import { zipsOfLastWeek, type Decision, type Person, type Week, type Zip } from './people';
 
 const NAME = { identity: 'week-5', title: 'Week 5', tasks: ['quiz', 'run'] };
 const POINTS = { quiz: 6, run: 10 };
@@ -60,6 +60,14 @@ function resultsIn({ path, typed, profile, quiz, run }: Zip): Result[] {
 }
 
 export const resultsOf = ({ zips }: Week): Result[] => zips.flatMap(resultsIn);
+
+/** Last week had the same tasks. In a download, one student has put a file for this week there. */
+export function resultsOfLastWeek(week: Week): Result[] {
+  const made_for = { ...NAME, identity: 'week-4', title: 'Week 4' };
+  return zipsOfLastWeek(week).flatMap((zip, nth) =>
+    resultsIn(zip).map((result) => (week.isOnMoodle && nth === 0 ? result : { ...result, made_for })),
+  );
+}
 
 /** The column "Week 4" has earlier grades. */
 export function listFileOf({ people, list }: Week): Uint8Array<ArrayBuffer> {

@@ -1,5 +1,5 @@
-/** The ten laws of grading, against a model that knows people by number. `WEEKS=500` tries more seeds. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+/** The twelve laws of grading, against a model that knows people by number. `WEEKS=500` tries more seeds. */
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
@@ -7,13 +7,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { applyMarks } from '../../cli/teach/marks';
 import { latestMarks, type Mark } from '../../src/grading/class/marks/marks';
 import { marksFileOf, readMarksFile } from '../../src/grading/class/marks/marks-file';
+import type { Result } from '../../src/grading/results';
 import { assignmentFileOf } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { KEYS, sealed, STRAGGLER, submission } from '../straggler';
 import { randomBelow, sampleSize, seeds } from '../unit/random';
 import { realCore } from '../unit/real-core';
 import { totalOf, TROUBLES, weekOf, type Decision, type Trouble, type Week } from './people';
-import { listFileOf, resultsOf, Teacher, type Seen } from './teacher';
+import { listFileOf, resultsOf, resultsOfLastWeek, Teacher, type Seen } from './teacher';
 import { resultAsJson } from '../../cli/teach/result-json';
 
 let folder: string;
@@ -231,6 +232,80 @@ test.for(WEEKS)('laws 1 to 8 and 10 hold with $kind (seed $seed)', async ({ trou
       '3: two accounts never join',
     ).toEqual([1]);
   }
+});
+
+async function markedWeek({ troublesOf, seed }: (typeof WEEKS)[number]): Promise<[Week, Mark[]]> {
+  const below = randomBelow(seed + 1);
+  const week = weekOf(seed, troublesOf(below));
+  const teacher = await Teacher.of(week);
+
+  teacher.answersMatches();
+  await markAll(week, teacher, below);
+  return [week, teacher.marks];
+}
+
+async function mergeCommand(results: readonly Result[], marks: readonly Mark[]): Promise<string[]> {
+  const file = await write('all.jsonl', results.map(resultAsJson).join('\n'));
+  return ['merge', file, '--marks', await write('marks.json', marksFileOf(marks))];
+}
+
+async function gradebookOptions(list: string | Uint8Array): Promise<string[]> {
+  const columns = ['--student-column', 'ID', '--student-column', 'Name', '--column', 'Week 5'];
+  return ['--roster', await write('list', list), ...columns, '--out-of', '70', '--grades', '-'];
+}
+
+/** The list of files, the class table, the gradebook, and each file of feedback. */
+async function outputsOf(week: Week, results: readonly Result[], marks: readonly Mark[]) {
+  const command = await mergeCommand(results, marks);
+  const feedback = await mkdtemp(join(folder, 'feedback-'));
+  const grades = week.list === 'none' ? ['--grades', '-'] : await gradebookOptions(listFileOf(week));
+
+  const tables = [];
+  for (const options of [
+    ['--csv', '-'],
+    ['--grades', '-'],
+    [...grades, '--feedback', feedback],
+  ])
+    tables.push((await call([...command, ...options])).stdout);
+  expect(tables).not.toContain('');
+
+  const names = await readdir(feedback);
+  const pages = await Promise.all(names.map((name) => readFile(join(feedback, name), 'utf8')));
+  return { tables, names, pages };
+}
+
+/** Each of these runs several commands, so the troubles come together. */
+const FEW_WEEKS = WEEKS.filter(({ kind }) => kind === 'no trouble' || kind === 'any trouble');
+
+test.for(FEW_WEEKS)(
+  'law 11: another week’s download changes nothing, with $kind (seed $seed)',
+  async (kind) => {
+    const [week, marks] = await markedWeek(kind);
+
+    const withLastWeek = [...resultsOfLastWeek(week), ...resultsOf(week)];
+    expect(await outputsOf(week, withLastWeek, marks)).toEqual(await outputsOf(week, resultsOf(week), marks));
+  },
+);
+
+test.for(FEW_WEEKS)('law 12: grading again changes no cell, with $kind (seed $seed)', async (kind) => {
+  const [week, marks] = await markedWeek(kind);
+  const command = await mergeCommand(resultsOf(week), marks);
+  const gradeInto = async (list: string | Uint8Array, ...more: string[]) =>
+    call([...command, ...(await gradebookOptions(list)), ...more]);
+
+  const list = listFileOf(week.list === 'none' ? { ...week, list: 'table' } : week);
+  const { stdout: saved } = await gradeInto(list);
+  const again = await gradeInto(saved);
+  expect(again.stdout).toBe(saved);
+  expect(again.stderr).not.toContain('replace');
+
+  // The teacher types a number that no total gives.
+  const [, id] = /^(\d+),.*,[\d.]+\r?$/m.exec(saved)!;
+  const edited = saved.replace(new RegExp(`^(${id},.*,)[\\d.]+`, 'm'), (_, start: string) => `${start}0.01`);
+  const kept = await gradeInto(edited);
+  expect(kept.stdout).toBe(edited);
+  expect(kept.stderr.match(/--replace-grade \w+/g)).toEqual([`--replace-grade ${id}`, '--replace-grade all']);
+  expect((await gradeInto(edited, '--replace-grade', kind.seed % 2 ? id! : 'all')).stdout).toBe(saved);
 });
 
 /** Law 10. */

@@ -55,7 +55,7 @@ test('the autograder from the page grades a submission with the points of the fo
     visibility: 'after_due_date',
     tests: [
       { name: PUZZLES, score: 4, max_score: 6 },
-      { name: 'two-leaders', score: 0, max_score: 1 },
+      { name: 'two-leaders', score: 0, max_score: 6 },
       { name: 'Your upload', visibility: 'visible', output: 'No answer for: two-leaders' },
     ],
   });

@@ -106,6 +106,7 @@ test('a paused run becomes a task, and a student’s answers reach the gradebook
   await press(teach, 'Done');
   await expect.poll(total).toBe('7');
   await press(teach, 'Use these columns');
+  await teach.getByRole('button', { name: /^Use the assignment’s/ }).click();
   const gradebook = await saved(teacher.page, () => press(teach, 'Save gradebook'));
   const rows = await readFile(gradebook, 'utf8');
   expect(rows).toContain('Ada Lovelace,7');

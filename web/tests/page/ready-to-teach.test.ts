@@ -1,5 +1,6 @@
 /** Ready homeworks beside a teacher's own assignments. */
 import { readFile } from 'node:fs/promises';
+import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect } from 'vitest';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework';
@@ -73,6 +74,33 @@ test.for(CARDS)(
   },
 );
 
+test('a task that joins a private copy starts with the points of the others', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const before = await copyOf(page, 'Part 3');
+  await press(page, 'Add a task');
+  await page.getByRole('checkbox', { name: /^Stop the cluster/ }).check();
+
+  const file = await saved(page, () => press(page, 'Save file'));
+  const { points } = readAssignmentFile(await readFile(file, 'utf8')) as Assignment;
+  expect(points).toEqual({ ...before.points, 'stop-the-cluster': 10 });
+});
+
+test('feedback says how to solve a task only with the answers', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const { 'stale-read.json': _, ...answers } = answersTo(THIRD);
+  await drop(page, answers);
+  await expect.poll(totals(page)).toEqual(['20']);
+
+  async function feedback(): Promise<string> {
+    const zip = await readFile(await saved(page, () => press(page, 'Feedback per student')));
+    return strFromU8(Object.values(unzipSync(zip))[0]!);
+  }
+
+  await expect.poll(feedback).not.toContain('How to solve it');
+  await page.getByRole('switch', { name: 'With answers and reasons' }).check();
+  await expect.poll(feedback).toContain('How to solve it');
+});
+
 test('a private copy has a salt, even if a reload has lost the one that was never stored', async ({
   open,
 }) => {
@@ -95,14 +123,14 @@ test('a ready homework and its private copy are each graded with their own salt'
   await expect.poll(totals(page)).toEqual(['50']);
 
   await drop(page, answersTo(copy, 'Bob'));
-  await expect.poll(totals(page)).toEqual(['50', BLANK]);
+  await expect.poll(totals(page)).toEqual(['50']);
   await press(page, 'Grade that assignment instead');
-  await expect.poll(totals(page)).toEqual([BLANK, '20']);
+  await expect.poll(totals(page)).toEqual(['20']);
 
   // In a tie, the teacher's own assignment is graded.
   await press(page, 'Clear');
   await drop(page, answersTo(SECOND), answersTo(copy, 'Bob'));
-  await expect.poll(totals(page)).toEqual([BLANK, '20']);
+  await expect.poll(totals(page)).toEqual(['20']);
 });
 
 test('of several homeworks in one drop, the most frequent is graded, and the others are offered', async ({
@@ -110,10 +138,10 @@ test('of several homeworks in one drop, the most frequent is graded, and the oth
 }) => {
   const page = await open({ at: '#teach' });
   await drop(page, answersTo(SECOND), answersTo(THIRD, 'Bob'), answersTo(THIRD, 'Cy'));
-  await expect.poll(totals(page)).toEqual([BLANK, '30', '30']);
+  await expect.poll(totals(page)).toEqual(['30', '30']);
 
   await press(page, 'Grade that assignment instead');
-  await expect.poll(totals(page)).toEqual(['50', BLANK, BLANK]);
+  await expect.poll(totals(page)).toEqual(['50']);
 });
 
 test('next week’s submission is set aside, and each homework has its total', async ({ open }) => {
@@ -122,7 +150,7 @@ test('next week’s submission is set aside, and each homework has its total', a
   await expect.poll(totals(page)).toEqual(['50']);
 
   await drop(page, { 'third.zip': zipOf(answersTo(THIRD)) });
-  await page.getByText(/The submission for “Raft homework 3.*” is set aside/).waitFor();
+  await page.getByText(/for “Raft homework 3.*”. That work is set aside/).waitFor();
   await expect.poll(totals(page)).toEqual(['50']);
   await press(page, 'Grade that assignment instead');
   await expect.poll(totals(page)).toEqual(['30']);

@@ -24,6 +24,9 @@ test('a student answers her own puzzles, and one file earns their points', async
   await dialog.getByRole('textbox', { name: 'Puzzles' }).fill('2');
   await dialog.getByLabel('Difficulty').selectOption('easy');
   await dialog.getByRole('checkbox', { name: /^Stop the cluster/ }).check();
+  await dialog.getByText('2 exercises · 12 points').waitFor();
+  await dialog.getByRole('textbox', { name: 'Points' }).first().fill('1');
+  await dialog.getByRole('textbox', { name: 'Points' }).first().press('Enter');
   await dialog.getByText('2 exercises · 7 points').waitFor();
   const assignmentFile = await saved(teacher, () =>
     dialog.getByRole('button', { name: 'Save file' }).click(),

@@ -119,3 +119,51 @@ test('a corrected key outlasts a reload, and an older file replaces nothing unas
   await expect.poll(() => page.getByRole('button', { name: 'Grades as CSV' }).isDisabled()).toBe(false);
   await expect.poll(totals(page)).toEqual(['6']);
 });
+
+test('saving waits for the column’s maximum, and replaces only the cells that are ticked', async ({
+  open,
+}) => {
+  const page = await open({ at: '#teach.hand-ins' });
+  await drop(page, 'homework.private.json', privateFile(['first']));
+  await page.getByText(/^Assignment: Homework 3/).waitFor();
+  const answers = ['Ann', 'Bo'].map((studentName) => [
+    `${studentName}.json`,
+    submission(RIGHT, { studentName }),
+  ]);
+  await drop(page, 'all.zip', zipOf(Object.fromEntries(answers) as Record<string, string>));
+  await expect.poll(totals(page)).toEqual(['6', '6']);
+
+  await drop(page, 'list.csv', 'Name,Homework 3\nAnn,48\nBo,0\n');
+  await press(page, 'Use these columns');
+  await expect.poll(() => page.getByLabel('This column is out of').inputValue()).toBe('');
+  await expect.poll(() => page.getByRole('button', { name: 'Save gradebook' }).isDisabled()).toBe(true);
+  await page.getByLabel('This column is out of').fill('100');
+
+  const gradebook = async () => readFile(await saved(page, () => press(page, 'Save gradebook')), 'utf8');
+  await expect.poll(gradebook).toContain('Ann,48\nBo,0');
+  await page.getByRole('checkbox', { name: 'Replace all 2' }).check();
+  await expect.poll(gradebook).toContain('Ann,60\nBo,60');
+  await page.getByRole('checkbox', { name: 'Ann: replace 48 with 60' }).uncheck();
+  await expect.poll(gradebook).toContain('Ann,48\nBo,60');
+});
+
+test('one line switches back to an assignment whose file was dropped', async ({ open }) => {
+  const page = await open({ at: '#teach.hand-ins' });
+  const forNextWeek = (text: string) =>
+    text.replace('homework-3', 'homework-4').replace('Homework 3', 'Homework 4');
+
+  // Canvas gives every download the same name.
+  await drop(page, 'homework.private.json', privateFile(['first']));
+  await page.getByText(/^Assignment: Homework 3/).waitFor();
+  await drop(page, 'submissions.zip', zipOf({ 'zhangwei_1_11_a.json': fileOfWei(1, RIGHT) }));
+  await expect.poll(totals(page)).toEqual(['6']);
+
+  await drop(page, 'next.private.json', forNextWeek(privateFile(['first'])));
+  await page.getByText(/^Assignment: Homework 4/).waitFor();
+  await drop(page, 'submissions.zip', zipOf({ 'zhangwei_2_22_a.json': forNextWeek(fileOfWei(2, {})) }));
+  await expect.poll(totals(page)).toEqual(['3']);
+
+  await page.getByText('You dropped 1 answer for “Homework 3”. That work is set aside.').waitFor();
+  await press(page, 'Grade that assignment instead');
+  await expect.poll(totals(page)).toEqual(['6']);
+});

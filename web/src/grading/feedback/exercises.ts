@@ -30,7 +30,8 @@ export async function exerciseFeedback(exercise: string, opened: OpenExercise, s
     }
 
     if (!result?.items) blocks.push(...answersAlone(current.explanations));
-    if (result?.verdict !== 'solved') blocks.push(...labeledList('How to solve it', markdown(hints)));
+    if (sources.showsAnswers && result?.verdict !== 'solved')
+      blocks.push(...labeledList('How to solve it', markdown(hints)));
     return blocks;
   }
 

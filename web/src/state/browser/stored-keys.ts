@@ -107,6 +107,7 @@ export const ROWS = {
   'dismissed-assignment ': TEACHER,
   draft: TEACHER,
   exam: TEACHER,
+  'grade-column ': TEACHER,
   'linked-exercise ': TEACHER,
   'marks ': TEACHER,
   'may-store-secrets': TEACHER,

@@ -2,6 +2,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Budget } from '../../lessons/exercise/bundled-exercises';
 import {
+  DEFAULT_POINTS,
   idOfStep,
   isValidPoints,
   nameOf,
@@ -94,6 +95,17 @@ export const formNow = (): AssignmentForm => ({
 /** The IDs of the graded tasks. */
 export function idsInForm(form: AssignmentForm): string[] {
   return [...form.exercises, ...form.own.map(({ id }) => id), ...form.steps.map(idOfStep)];
+}
+
+/** Call this before adding a task. It then starts with the points that most tasks have, unless it had some before. */
+export function giveUsualPoints(id: string): void {
+  const ids = idsInForm(formNow());
+  if (ids.includes(id) || points.value.has(id)) return;
+
+  const all = ids.map((other) => points.value.get(other) ?? DEFAULT_POINTS);
+  const countOf = (worth: number): number => all.filter((other) => other === worth).length;
+  const [usual = DEFAULT_POINTS] = all.toSorted((one, other) => countOf(other) - countOf(one));
+  if (usual !== DEFAULT_POINTS) points.value = new Map(points.value).set(id, usual);
 }
 
 export function removeOwn(id: string): void {

@@ -8,7 +8,7 @@ import type { DroppedAssignment } from './assignment-files';
 import { counts, title, version } from './form';
 import { bundled, tasksInForm } from './set-up';
 
-/** Without the teacher's marks. */
+/** For every dropped submission, whatever its assignment. Without the teacher's marks. */
 export const results = signal<readonly Result[]>([]);
 
 /** The submissions' assignment, if its file was dropped too, or if it is a ready homework. */
@@ -37,6 +37,15 @@ export const setUpAssignment = computed(() => {
 
 export const gradedIdentity = (): string | undefined =>
   droppedAssignment.value ? identityOf(droppedAssignment.value) : knownIdentity();
+
+/** The graded assignment as submissions name it, if there is one. */
+export const gradedNames = computed(() => {
+  const tasks = droppedAssignment.value ?? setUpAssignment.value;
+  const identity = gradedIdentity();
+  return tasks && identity
+    ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks), history: tasks.history }]
+    : [];
+});
 
 /** A graded item's `earlier` is a position in this list. */
 export const earlierTexts = computed(

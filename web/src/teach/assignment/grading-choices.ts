@@ -13,6 +13,8 @@ interface Choices {
   column: GradeColumn | null;
   /** What the teacher typed as a column's maximum. It holds only for the column with this heading. */
   outOf: { heading: string; text: string } | null;
+  /** The filled cells that the teacher has ticked. A key has both numbers, so a tick never covers another grade. */
+  replaced: ReadonlySet<string>;
   countsLatest: boolean;
   /** Whether feedback has the right answers, with reasons and solutions. The teacher may want to use her tasks again. */
   showsAnswers: boolean;
@@ -25,6 +27,7 @@ interface Choices {
 const DEFAULTS: Choices = {
   column: null,
   outOf: null,
+  replaced: new Set(),
   countsLatest: false,
   showsAnswers: false,
   accepted: new Set(),

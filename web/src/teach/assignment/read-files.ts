@@ -7,7 +7,7 @@ import { isSaltName } from '../../share/salt-spellings';
 import { plural } from '../../ui/format';
 import { isValidPoints, DEFAULT_POINTS, ASSIGNMENT_LIMITS } from '../../share/assignment';
 import { kindOf } from '../../share/format';
-import { earlier, exercises, fillIn, formNow, idsInForm, ownTasks, points } from './form';
+import { earlier, exercises, fillIn, formNow, giveUsualPoints, idsInForm, ownTasks, points } from './form';
 import { compareForms } from './compare-grading';
 import { assignmentIn, parseExercise } from './assignment-files';
 import { addStep } from './steps';
@@ -51,6 +51,7 @@ export async function addOwn(
   const replaced = replaceVersion(text, reworded);
   const exercise = { id, title: name, text: replaced.text };
   batch(() => {
+    if (sum === undefined) giveUsualPoints(id);
     earlier.value = replaced.earlier;
     ownTasks.value = [...new Map(ownTasks.value.map((one) => [one.id, one])).set(id, exercise).values()];
     if (isReweighted) points.value = new Map(points.value).set(id, sum);

@@ -38,6 +38,7 @@ import {
   version,
   type AssignmentForm,
   type OwnExercise,
+  giveUsualPoints,
 } from './form';
 import { stepsInOrder } from './steps';
 import { sealEarlier } from './earlier-tasks';
@@ -88,6 +89,11 @@ export const unsalted = computed(() => (hasSalt.value ? [] : saltedExercises.val
 export function toggle(chosen: typeof lessons, id: string): void {
   const now = chosen.value;
   chosen.value = now.includes(id) ? now.filter((other) => other !== id) : [...now, id];
+}
+
+export function toggleExercise(id: string): void {
+  giveUsualPoints(id);
+  toggle(exercises, id);
 }
 
 /** Builds the assignment and stores its salt. Reports a missing key or exercise, and returns null. */

@@ -2,7 +2,7 @@
 import { methodsOf, readStep, STEPS, withBodies } from '../../grading/steps';
 import { ASSIGNMENT_LIMITS, idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
 import { programFile, readProgramFile, type SharedProgram } from '../../share/shared-program';
-import { steps } from './form';
+import { giveUsualPoints, steps } from './form';
 import type { FeedbackMessage } from './form-message';
 
 export function removeStep(id: string): void {
@@ -10,6 +10,7 @@ export function removeStep(id: string): void {
 }
 
 export function toggleStep(id: string): void {
+  giveUsualPoints(id);
   if (steps.value.some((step) => idOfStep(step) === id)) removeStep(id);
   else steps.value = [...steps.value, { id }];
 }
@@ -52,6 +53,7 @@ export function addStep(file: string, text: string): FeedbackMessage {
 
   const before = steps.value.find((other) => idOfStep(other) === id);
   const replaced = before && 'text' in before && before.text !== added.text && nameOfStep(before.text);
+  giveUsualPoints(id);
   steps.value = before ? steps.value.with(steps.value.indexOf(before), added) : [...steps.value, added];
 
   const instead = replaced ? `. It replaces “${replaced.title}”, which had the same id` : '';

@@ -1,8 +1,9 @@
 /** How the teacher overrules the grader: for one student, or for everybody who gave one answer. */
 import { computed } from '@preact/signals';
 import { indexBy } from '../../grading/class/names/index-by';
-import { canBeKept, hasKey, hasText, type Item } from '../../grading/class/marks/items';
+import { canBeKept, hasKey, hasText, isWrongByKey, type Item } from '../../grading/class/marks/items';
 import { answerId, classAnswerId, taskId, type AnswerId } from '../../grading/class/marks/marks';
+import { withoutOverride } from '../../grading/class/marks/overrides';
 import type { Cell, Column, GradedFile, Student } from '../../grading/class/class-table/class-table';
 import { isAccepted } from '../assignment/grading-choices';
 import { classTable } from '../submissions/class-table-state';
@@ -28,13 +29,18 @@ export function overrideItem(cell: Cell, question: string, share: number | null,
       ...answerId(row, item),
       share,
       comment,
+      isCredit: isWrongByKey(item),
       ...(item.kept && keptNow(item)),
     })),
   );
 }
 
 export function overrideTask(files: readonly GradedFile[], share: number | null, comment: string): void {
-  setMarks(files.map((row) => ({ ...taskId(row), share, comment })));
+  // Fewer points than the grader's are a penalty, which holds whatever the key says.
+  const isCredit = (row: GradedFile): boolean =>
+    (row.items ?? []).some(isWrongByKey) && share !== null && share >= withoutOverride(row).score;
+
+  setMarks(files.map((row) => ({ ...taskId(row), share, comment, isCredit: isCredit(row) })));
 }
 
 /** Lets the answers from before an edit count as they are, or takes that back. */
@@ -47,6 +53,7 @@ export function setKept(cells: readonly Cell[], question: string, keeps: boolean
       ...answerId(row, item),
       share: item.override ?? null,
       comment: item.comment ?? '',
+      isCredit: isWrongByKey(item),
       ...(keeps && keptNow(item)),
     })),
   );

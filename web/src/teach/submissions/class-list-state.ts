@@ -76,7 +76,7 @@ export function setClassList(text: string, file: ClassListFile | null = null): v
 export function forgetColumns(): void {
   draftColumns.value = null;
   confirmedDoubts.value = [];
-  forgetChoices('column', 'outOf');
+  forgetChoices('column', 'outOf', 'replaced');
 }
 
 /** The columns while the teacher changes them. */

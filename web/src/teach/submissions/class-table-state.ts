@@ -1,6 +1,12 @@
 /** Computes the page's class table, decides when its totals may be saved, and downloads them. */
 import { computed } from '@preact/signals';
-import { columnFor, fillGradebook, proposedMaximum } from '../../grading/class/gradebook/gradebook';
+import {
+  columnFor,
+  fillGradebook,
+  gradeColumns,
+  knownMaximum,
+  type DifferingCell,
+} from '../../grading/class/gradebook/gradebook';
 import { withClues } from '../../grading/class/class-list/class-list';
 import { bestFitting } from '../../grading/class/class-list/list-file';
 import type { Clues } from '../../grading/class/class-list/layout';
@@ -15,9 +21,17 @@ import { generatedSetOf } from '../../share/generated-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../../share/assignment';
 import { numberIn } from '../../share/typed-number';
 import { download } from '../../ui/download';
-import { droppedAssignment, gradedIdentity, results, setUpAssignment } from '../assignment/graded-assignment';
+import {
+  droppedAssignment,
+  gradedIdentity,
+  gradedNames,
+  results,
+  setUpAssignment,
+} from '../assignment/graded-assignment';
 import { choices, choose, forgetChoices, isAccepted, isColumnTaken } from '../assignment/grading-choices';
 import {
+  chosenFiles,
+  chosenResults,
   isOutdated,
   judgedWith,
   linked,
@@ -26,7 +40,6 @@ import {
   preparing,
   progress,
   gradingSalt,
-  skippedFiles,
   startedAt,
   unmarkedRows,
 } from './submissions';
@@ -40,6 +53,7 @@ import {
   classListFile,
 } from './class-list-state';
 import { versionQuestions } from '../assignment/versions';
+import { storeColumn, storedColumn } from './stored-columns';
 import { marks } from './stored-marks';
 import { bundled, tasksInForm } from '../assignment/set-up';
 
@@ -49,7 +63,7 @@ export const isComplete = computed(
 );
 
 export const canExport = computed(
-  () => isComplete.value && results.value.length > 0 && judgedWith.value === gradingSalt.value,
+  () => isComplete.value && chosenResults.value.length > 0 && judgedWith.value === gradingSalt.value,
 );
 
 // The teacher accepted certain totals, and an edit would give others.
@@ -73,7 +87,7 @@ const titles = computed(() => {
   const tasks = droppedAssignment.value ?? setUpAssignment.value;
   const ids = new Set([
     ...(tasks ? idsOfTasks(tasks) : []),
-    ...results.value.map(({ exercise }) => exercise),
+    ...chosenResults.value.map(({ exercise }) => exercise),
   ]);
   const puzzles = [...ids].flatMap((id) => {
     const set = generatedSetOf(id);
@@ -84,15 +98,6 @@ const titles = computed(() => {
 
 // Other choices must not rebuild a large table.
 const countsLatest = computed(() => choices.value.countsLatest);
-
-/** The graded assignment as submissions name it, if there is one. */
-export const gradedNames = computed(() => {
-  const tasks = droppedAssignment.value ?? setUpAssignment.value;
-  const identity = gradedIdentity();
-  return tasks && identity
-    ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks), history: tasks.history }]
-    : [];
-});
 
 export const assignmentTitle = computed(
   () => (droppedAssignment.value ?? setUpAssignment.value)?.title ?? '',
@@ -160,7 +165,7 @@ export const classTable = computed(() => {
     titles: titles.value,
     points: tasks?.points,
     classList: classList.value,
-    skipped: isComplete.value ? skippedFiles.value : [],
+    skipped: isComplete.value ? chosenFiles.value.skipped : [],
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
     marks: marks.value,
@@ -185,20 +190,35 @@ export function exportFiles(): void {
 export const gradeColumn = computed(() => {
   if (choices.value.column) return choices.value.column;
 
+  // The teacher may be grading again, into the gradebook that she saved.
+  const list = classList.value;
+  const used = list ? gradeColumns(list).filter((column) => storedColumn(list, column)?.hasGrades) : [];
+  if (used.length === 1 && !isColumnTaken(used[0]!)) return used[0]!;
+
   // The loaded gradebook predates the import of another assignment's grades, so their column still looks unused.
-  const likely =
-    classList.value && columnFor(classList.value, assignmentTitle.value, classTable.value.maxPoints);
+  const likely = list && columnFor(list, assignmentTitle.value, classTable.value.maxPoints);
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
-/** The text in the field "This column is out of". The list only prefills it. */
+/** The text in the field "This column is out of". It is empty until the list or the teacher says that. */
 export const outOfText = computed(() => {
   if (classList.value === null || gradeColumn.value === null) return '';
 
   const typed = choices.value.outOf;
   if (typed?.heading === gradeColumn.value.heading) return typed.text;
-  return String(proposedMaximum(classList.value, gradeColumn.value, classTable.value.maxPoints));
+
+  const stored = storedColumn(classList.value, gradeColumn.value);
+  return (
+    stored?.outOf ||
+    String(knownMaximum(classList.value, gradeColumn.value, classTable.value.maxPoints) ?? '')
+  );
 });
+
+export function typeOutOf(text: string): void {
+  const [list, column] = [classList.value!, gradeColumn.value!];
+  choose({ outOf: { heading: column.heading, text } });
+  storeColumn(list, column, { outOf: text, hasGrades: storedColumn(list, column)?.hasGrades ?? false });
+}
 
 /** Null while the field holds no maximum. */
 export const outOf = computed(() => {
@@ -206,13 +226,28 @@ export const outOf = computed(() => {
   return number !== null && (number > 0 || number === classTable.value.maxPoints) ? number : null;
 });
 
+const keyOfCell = ({ entry, before, grade }: Omit<DifferingCell, 'isReplaced'>): string =>
+  JSON.stringify([entry.row, gradeColumn.value?.index, before, grade]);
+
+export function setReplaced(cells: readonly DifferingCell[], replaces: boolean): void {
+  const replaced = new Set(choices.value.replaced);
+  for (const key of cells.map(keyOfCell)) {
+    if (replaces) replaced.add(key);
+    else replaced.delete(key);
+  }
+  choose({ replaced });
+}
+
 /** The class list with the grades, once everything is graded and its column is known. */
 export const gradebook = computed(() => {
   if (!canExport.value || classList.value === null || gradeColumn.value === null || outOf.value === null)
     return null;
 
-  const answers = { outOf: outOf.value, decimalMark: decimalMark.value };
-  return fillGradebook(classList.value, classTable.value, gradeColumn.value, answers);
+  return fillGradebook(classList.value, classTable.value, gradeColumn.value, {
+    outOf: outOf.value,
+    decimalMark: decimalMark.value,
+    replaces: (cell) => choices.value.replaced.has(keyOfCell(cell)),
+  });
 });
 
 export function exportGradebook(): void {
@@ -221,5 +256,8 @@ export function exportGradebook(): void {
 
   const stem = classListFile.value?.name.replace(/\.\w+$/, '') ?? 'class-list';
   download(`${stem}-graded.csv`, 'text/csv', text);
-  if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
+
+  const column = gradeColumn.value!;
+  storeColumn(classList.value!, column, { outOf: outOfText.value, hasGrades: true });
+  if (column.index !== null) choose({ column });
 }

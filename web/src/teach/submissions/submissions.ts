@@ -13,6 +13,7 @@ import {
   submissionAt,
   type SubmittersByFolder,
 } from '../../grading/class/submissions/gradescope-metadata';
+import { forChosenAssignment } from '../../grading/class/submissions/chosen-assignment';
 import { keyOfMark, type Mark } from '../../grading/class/marks/marks';
 import { rowsOf, skippedFile } from '../../grading/class/class-table/class-table';
 import { type Result } from '../../grading/results';
@@ -24,10 +25,16 @@ import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Assignment } from '../..
 import { isJudged, skippedMessage } from '../../share/submission-files';
 import { spellingsOf } from '../../share/salt-spellings';
 import { beginningOf, isSame, MAX_SUBMISSIONS, type Dropped, type Found } from '../../panels/files/dropped';
-import { assignmentFilesIn, type AssignmentFile, type TaskFile } from '../assignment/assignment-files';
+import {
+  assignmentFilesIn,
+  type AssignmentFile,
+  type DroppedAssignment,
+  type TaskFile,
+} from '../assignment/assignment-files';
 import {
   droppedAssignment,
   gradedIdentity,
+  gradedNames,
   earlierTexts,
   isReadyHomework,
   results,
@@ -50,14 +57,36 @@ import { addTaskFile } from '../assignment/read-files';
 import { addHistoryOf, askAbout, openInForm, relationOf, versionQuestions } from '../assignment/versions';
 import { lastSharedVersion } from '../salts/shared-version';
 
-/** The least time between table updates, in ms. An update's cost grows with the table, and so does the wait. */
+/** The least time between table updates, in ms. */
 const TABLE_UPDATE_MS = 250;
+
+/** After an update, grading goes on for this many times as long as the update took. */
+const WAIT_PER_UPDATE = 10;
 
 const READ_BATCH = 100;
 const PROGRESS_STEP = 20;
 
-export const skippedFiles = signal<readonly Result[]>([]);
-export const unmarkedRows = computed(() => rowsOf(results.value));
+const skippedFiles = signal<readonly Result[]>([]);
+
+/** By path, the last drop that had the file. */
+let drops = new Map<string, number>();
+let dropCount = 0;
+
+/** The files of the assignment that is being graded, and those that are set aside. */
+export const chosenFiles = computed(() =>
+  forChosenAssignment(results.value, skippedFiles.value, gradedNames.value, ({ file }) => drops.get(file)),
+);
+
+export const chosenResults = computed(() => chosenFiles.value.results);
+export const unmarkedRows = computed(() => rowsOf(chosenResults.value));
+
+/** By identity, the latest version of each assignment whose file was dropped, so that the teacher can return to it. */
+export const droppedAssignments = signal<ReadonlyMap<string, DroppedAssignment>>(new Map());
+
+droppedAssignment.subscribe((assignment) => {
+  if (assignment?.file)
+    droppedAssignments.value = new Map(droppedAssignments.peek()).set(identityOf(assignment), assignment);
+});
 
 /** The date of the student's first answer, to detect last year's marks. Marks from a dropped file always apply. */
 export function startedAt({ file }: Result, mark: Mark): number | undefined {
@@ -125,12 +154,12 @@ export const lacksSalt = computed(
   () =>
     isBlank(gradingSalt.value) &&
     (droppedAssignment.value ?? awaitingSalt()) === null &&
-    results.value.some(needsSalt),
+    chosenResults.value.some(needsSalt),
 );
 
 /** If every submission that reveals its salt has a different one, the teacher's salt is probably wrong. */
 export const allUseAnotherSalt = computed(() => {
-  const showing = results.value.filter(({ kind }) => variesByStudent(kind));
+  const showing = chosenResults.value.filter(({ kind }) => variesByStudent(kind));
   return showing.length > 0 && showing.every(({ verdict }) => verdict === 'wrong-seed');
 });
 
@@ -223,6 +252,7 @@ async function takeFiles(found: Found): Promise<void> {
 
   // Store the submissions, and note which assignments they name.
   const isFirstDrop = submissions.size === 0;
+  const drop = ++dropCount;
   const names: AssignmentName[] = [];
   const others: Dropped[] = [];
   for (let first = 0; first < files.length; first += READ_BATCH) {
@@ -234,16 +264,15 @@ async function takeFiles(found: Found): Promise<void> {
       const name = typeof text === 'string' ? assignmentNamedIn(text) : undefined;
       if (name) names.push(name);
 
-      if (isJudged(text)) await takeSubmission(one);
+      if (isJudged(text)) drops.set(await takeSubmission(one), drop);
       else others.push(one);
     }
   }
 
-  const paths = new Set([
-    ...skippedFiles.value.map(({ file }) => file),
-    ...skipped,
-    ...others.map(({ name }) => name),
-  ]);
+  const skippedNow = [...skipped, ...others.map(({ name }) => name)];
+  for (const path of skippedNow) drops.set(path, drop);
+
+  const paths = new Set([...skippedFiles.value.map(({ file }) => file), ...skippedNow]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
 
   // The other files may be the teacher's assignments, tasks and marks. Beside submissions, they may be a student's.
@@ -270,6 +299,11 @@ async function takeFiles(found: Found): Promise<void> {
 async function takeAssignment(assignment: AssignmentFile): Promise<void> {
   const identity = identityOf(assignment);
   const isStored = browserVersionOf(identity) !== null;
+
+  // The teacher may be returning to last week's assignment with an older file.
+  const earlier = droppedAssignments.value.get(identity);
+  if (earlier && !isStored && earlier !== droppedAssignment.value) await chooseDropped(earlier);
+
   const relation = await relationOf(assignment);
 
   async function useFile(): Promise<void> {
@@ -337,6 +371,11 @@ export function chooseOwn(identity: string): void {
   });
 }
 
+export async function chooseDropped(assignment: DroppedAssignment): Promise<void> {
+  droppedAssignment.value = assignment;
+  await typeSaltOf(assignment);
+}
+
 /** Leaves the teacher's form and her salt alone. */
 export function chooseReady(homework: Assignment): void {
   droppedAssignment.value = { ...homework, file: null };
@@ -353,8 +392,8 @@ function addError(about: string): void {
   dropErrors.value = [...dropErrors.value, about];
 }
 
-/** Keeps different files with the same name apart. The same file dropped twice counts once. */
-async function takeSubmission(submission: DatedFile): Promise<void> {
+/** Keeps different files with the same name apart. The same file dropped twice counts once. Returns the name in the table. */
+async function takeSubmission(submission: DatedFile): Promise<string> {
   const { name } = submission;
   for (let nth = 1; ; nth++) {
     const shown = nth === 1 ? name : `${name} (${nth})`;
@@ -362,7 +401,7 @@ async function takeSubmission(submission: DatedFile): Promise<void> {
     // Replace a file that is no longer readable.
     if (known === undefined || (await beginningOf(known)) === null || (await isSame(known, submission))) {
       submissions.set(shown, { ...submission, name: shown });
-      return;
+      return shown;
     }
   }
 }
@@ -373,13 +412,25 @@ export async function gradeAll(): Promise<void> {
   const { signal: cancel } = (cancelling = new AbortController());
   const judged: (Result | undefined)[] = [];
   let done = 0;
-  let last = performance.now();
+  let nextUpdate = performance.now() + TABLE_UPDATE_MS;
   const show = (): void =>
     batch(() => {
       results.value = judged.filter((result) => result !== undefined);
       progress.value = { done, all: submissions.size };
     });
   show();
+
+  function updateTable(): void {
+    const began = performance.now();
+    nextUpdate = Infinity;
+    show();
+
+    // The page computes and draws the table after this call, so only a later task can tell how long that took.
+    setTimeout(() => {
+      const ended = performance.now();
+      nextUpdate = ended + Math.max(TABLE_UPDATE_MS, WAIT_PER_UPDATE * (ended - began));
+    });
+  }
 
   judgedWith.value = gradingSalt.value;
   judgedTaskTexts.value = taskTexts.value;
@@ -408,18 +459,14 @@ export async function gradeAll(): Promise<void> {
       if (gradescope) result.gradescope = gradescope;
       judged[index] = saltProblem !== null && needsSalt(result) ? unsalted(result) : result;
       done += 1;
-      if (performance.now() - last < Math.max(TABLE_UPDATE_MS, done)) {
-        if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
-        return;
-      }
-      last = performance.now();
-      show();
+      if (performance.now() >= nextUpdate) updateTable();
+      else if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
     },
   };
   await judgeAll(jobs, judging, () => new CoreWorker());
   if (cancel !== cancelling.signal) return;
-  show();
   batch(() => {
+    show();
     progress.value = null;
     notJudged.value = submissions.size - done;
   });
@@ -481,6 +528,7 @@ export function clear(): void {
   cancelling = new AbortController();
   submissions = new Map();
   submitters = new Map();
+  drops = new Map();
   batch(() => {
     setClassList('');
     forgetTableChoices();
@@ -490,6 +538,7 @@ export function clear(): void {
     marksRead.value = [];
     progress.value = null;
     droppedAssignment.value = null;
+    droppedAssignments.value = new Map();
     editNote.value = null;
     versionQuestions.value = [];
     droppedTasks.value = new Map();

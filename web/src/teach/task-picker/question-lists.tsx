@@ -11,7 +11,7 @@ import { findActivity } from '../../site/catalog';
 import { notifyError } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
-import { ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/form';
+import { giveUsualPoints, ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/form';
 import { FACTS_OF_DRAWING, FACTS_OF_WHAT_IF } from '../assignment/task-facts';
 import { TaskRow } from './task-row';
 
@@ -22,6 +22,7 @@ const chosen = (kind: SingleQuestion['kind']) =>
   ownTasks.value.filter(({ text }) => questionIn(text)?.kind === kind);
 
 function addQuestion(question: SingleQuestion): void {
+  giveUsualPoints(question.id);
   ownTasks.value = [...ownTasks.value, ...ownOf(textOfQuestion(question))];
 }
 

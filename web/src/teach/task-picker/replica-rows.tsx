@@ -12,7 +12,7 @@ import type { ChapterId } from '../../state/learner/essay';
 import { Select } from '../../ui/select';
 import { exercises, replaceExercise } from '../assignment/form';
 import { REPLICA_OFFERS } from '../assignment/replica-offers';
-import { toggle } from '../assignment/set-up';
+import { toggleExercise } from '../assignment/set-up';
 import { factsOfCases } from '../assignment/task-facts';
 import { TaskRow } from './task-row';
 
@@ -51,7 +51,7 @@ function TopicRows({ topic, count, about }: (typeof REPLICA_OFFERS)[number]) {
         about={about}
         facts={factsOfCases(set)}
         previewed={{ cases: id }}
-        choice={{ on: isChosen, toggle: () => toggle(exercises, id) }}
+        choice={{ on: isChosen, toggle: () => toggleExercise(id) }}
         graded={isChosen ? id : undefined}
       >
         <Select

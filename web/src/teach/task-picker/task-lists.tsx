@@ -25,7 +25,7 @@ import { FilePicker } from '../assignment/parts';
 import { QuestionAdders, OwnQuestions } from './question-lists';
 import { hasSalt } from '../assignment/assignments';
 import { addFiles } from '../assignment/read-files';
-import { bundled, toggle } from '../assignment/set-up';
+import { bundled, toggle, toggleExercise } from '../assignment/set-up';
 import {
   factsOfExercise,
   factsOfOwnTask,
@@ -76,7 +76,7 @@ export function ExerciseRow({ activity }: RowProps) {
       about={replaced ? 'Replaced by your own' : aboutOf(activity)}
       facts={factsOfExercise(id, kind, hasSalt.value)}
       previewed={{ exercise: id }}
-      choice={{ on, disabled: replaced, toggle: () => toggle(exercises, id) }}
+      choice={{ on, disabled: replaced, toggle: () => toggleExercise(id) }}
       graded={on ? id : undefined}
     >
       {now ? (
@@ -120,7 +120,7 @@ function FurtherPuzzleSets() {
             about=""
             facts={factsOfPuzzles(set)}
             previewed={{ puzzles: id }}
-            remove={() => toggle(exercises, id)}
+            remove={() => toggleExercise(id)}
             graded={id}
           />
         );
@@ -145,7 +145,7 @@ export function PuzzleRow({ activity }: RowProps) {
       about={aboutOf(activity)}
       facts={factsOfPuzzles(set)}
       previewed={{ puzzles: id }}
-      choice={{ on: chosen !== undefined, toggle: () => toggle(exercises, id) }}
+      choice={{ on: chosen !== undefined, toggle: () => toggleExercise(id) }}
       graded={chosen && id}
     >
       <NumberField

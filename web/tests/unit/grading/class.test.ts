@@ -7,7 +7,7 @@ import {
   columnFor,
   fillGradebook,
   newColumn,
-  proposedMaximum,
+  knownMaximum,
   type Answers,
 } from '../../../src/grading/class/gradebook/gradebook';
 import { readMetadata } from '../../../src/grading/class/submissions/gradescope-metadata';
@@ -56,7 +56,7 @@ function filledIn(text: string, results: Result[], answers?: Partial<Answers>) {
   const classList = withClues(classListOf(text), cluesOf(rowsOf(results), 'Week 5'));
   const column = columnFor(classList, 'Week 5', 5)!;
   return fillGradebook(classList, classTable(results, { classList: classList }), column, {
-    outOf: proposedMaximum(classList, column, 5),
+    outOf: knownMaximum(classList, column, 5) ?? 5,
     ...answers,
   });
 }
@@ -217,6 +217,7 @@ describe('the gradebook', () => {
     expect(filledIn(canvas(''), uploads)).toEqual({
       text: canvas('2.5'),
       needsDecimalMark: false,
+      differing: [],
       filled: 1,
       warnings: ['Lee, Ann (2) keeps the earlier “EX”.', 'Roe, Dana keeps the earlier “4”.'],
     });
@@ -536,4 +537,50 @@ test('a row whose name we cannot read takes the name of its uploader', () => {
   );
   const upload = puzzles('Ana Lima_501_assignsubmission_file/a.json', 'Ana', 1);
   expect(summary([upload], { classList: classList })).toEqual(['Ana Lima | 5']);
+});
+
+describe('the teacher’s own numbers', () => {
+  const results = ['Ann', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => puzzles(`${name}.json`, name, 1));
+  const listWith = (...cells: string[]): string =>
+    `Name,Week 5\n${cells.map((cell, nth) => `${results[nth]!.studentName},${cell}\n`).join('')}`;
+  const LIST = listWith('4', '0', '-', 'absent', '5.00');
+
+  test('stay and are listed, but a dash is an empty cell', () => {
+    const { text, differing } = filledIn(LIST, results);
+    expect(text).toBe(listWith('4', '0', '5', 'absent', '5.00'));
+    expect(differing.map(({ label, before, grade }) => `${label} ${before} ${grade}`)).toEqual([
+      'Ann 4 5',
+      'Bo 0 5',
+      'Di absent 5',
+    ]);
+  });
+
+  test('are replaced one by one', () => {
+    const { text } = filledIn(LIST, results, { replaces: ({ label }) => label === 'Bo' });
+    expect(text).toBe(listWith('4', '5', '5', 'absent', '5.00'));
+  });
+
+  test.each([
+    ['HW3', null],
+    ['Week 2 / 100', null],
+    ['Week 2 (100)', null],
+    ['Week 2 (%)', null],
+    ['Week 2 [100]', null],
+    ['Week 2 (0-100)', null],
+    ['Week 2 - 100 pts', null],
+    ['Week 2 (out of 100)', 100],
+  ])('the column “%s” is known to be out of %s', (heading, maximum) => {
+    const classList = classListOf(`Name,${heading}\nAnn,92`);
+    expect(knownMaximum(classList, { index: 1, heading }, 5)).toBe(maximum);
+    expect(knownMaximum(classList, newColumn(classList, 'Week 5'), 5)).toBe(5);
+  });
+
+  test.each([
+    ['Assignment: Week 5 (Percentage)', null],
+    ['Assignment: Week 5 (Real),Course total (Percentage)', expect.stringContaining('Ann,5')],
+    ['Week 5 (Percentage),Last downloaded from this course', null],
+    ['Week 5 (Percentage)', expect.stringContaining('Ann,100')],
+  ])('only a percentage column of Moodle is refused: %s', (headings, text) => {
+    expect(filledIn(`Name,${headings}\nAnn,-`, results).text).toEqual(text);
+  });
 });

@@ -25,9 +25,14 @@ test('a cell with a million line breaks is guarded', () => {
 });
 
 test('empty rows keep their place, and fit nobody', () => {
-  const classList = readClassList(`Ann Lee,s1\n${',\n'.repeat(100_000)}Bo Ng,s2`) as ClassList;
+  const classList = readClassList(`Ann Lee,s1\n${',\n'.repeat(1_000)}Bo Ng,s2`) as ClassList;
   const { fits, entries } = withClues(classList, { submitters: [['Bo Ng']], platforms: [], title: '' });
 
-  expect(entries.map(({ row }) => row)).toEqual([0, 100_001]);
-  expect(fits[0]!.rowsByText.get('Bo Ng')).toEqual([100_001]);
+  expect(entries.map(({ row }) => row)).toEqual([0, 1_001]);
+  expect(fits[0]!.rowsByText.get('Bo Ng')).toEqual([1_001]);
+});
+
+test.each([',\r\n', ';\n', '"",""\r'])('a million rows of %j are dropped', (emptyRow) => {
+  const { rows } = readClassList(`Name,ID\nAnn Lee,s1\n${emptyRow.repeat(1_048_000)}Bo Ng,s2`) as ClassList;
+  expect(rows.map(([name]) => name)).toEqual(['Name', 'Ann Lee', 'Bo Ng']);
 });

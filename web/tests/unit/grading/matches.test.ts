@@ -7,7 +7,7 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { columnDoubts } from '../../../src/grading/class/class-list/column-doubts';
 import { handMatches } from '../../../src/grading/class/students/hand-matches';
-import { latestMarks, type Mark, type Marks } from '../../../src/grading/class/marks/marks';
+import { latestMarks, taskId, type Mark, type Marks } from '../../../src/grading/class/marks/marks';
 import { marksFileOf, readMarksFile } from '../../../src/grading/class/marks/marks-file';
 import { readClassList, withClues, type ClassList } from '../../../src/grading/class/class-list/class-list';
 import type { ColumnChoice } from '../../../src/grading/class/class-list/layout';
@@ -167,12 +167,16 @@ describe('two zips with one typed name', () => {
 test.each([
   ['6423', '0006423', [5, null]],
   ['0006423', '6423', [5, null]],
+  ['6423.0', '6423', [5, null]],
   ['6423\nAl Roy,06423', '0006423', [null, null, null]],
   ['6423\nAl Roy,06423', '06423', [null, 5, null]],
-])('leading zeros count only if the list has both forms: %j and %s', (ids, typed, totals) => {
-  const list = `Name,ID\nBo Ng,${ids}\nCy Wu,7000`;
-  expect(graded(list, [{ path: 'a.json', typed, points: 5 }]).totals).toEqual(totals);
-});
+])(
+  'zeros that a program adds or drops count only if the list has both forms: %j and %s',
+  (ids, typed, totals) => {
+    const list = `Name,ID\nBo Ng,${ids}\nCy Wu,7000`;
+    expect(graded(list, [{ path: 'a.json', typed, points: 5 }]).totals).toEqual(totals);
+  },
+);
 
 describe('a match by hand', () => {
   const listOf = (...ids: string[]) =>
@@ -216,6 +220,48 @@ describe('a match by hand', () => {
     expect(work.filter(({ waits }) => waits)).toMatchObject([
       { submitter: { path: 'section-2.zip/bo.zip' } },
     ]);
+  });
+
+  const ROLL = 'Roll no,Name,HW\n101,Bo Ng,\n102,Bo Ng,';
+  test.each([
+    [ROLL, 'Roll no,Name,HW\n101,Bo Ng,50\n102,Bo Ng,30', [null, 5]],
+    [ROLL, 'Roll no,Name,HW,Next\n102,Bo Ng,30,\n7,Al Roy,1,\n101,Bo Ng,50,', [5, null, null]],
+    ['Name,Day,HW\nBo Ng,Mon,5\nBo Ng,Fri,3', 'Name,Day,HW\nBo Ng,Fri,5\nBo Ng,Mon,3', [5, null]],
+    ['Name,HW\nBo Ng,\nBo Ng,', 'Name,HW\nBo Ng,50\nBo Ng,30', [null, 5]],
+    ['Name,HW\nBo Ng,50%\nBo Ng,30%', 'Name,HW\nBo Ng,30%\nBo Ng,20%', [null, 5]],
+    // The teacher may have sorted the rows, or corrected the grades.
+    ['Name,HW\nBo Ng,50\nBo Ng,30', 'Name,HW\nBo Ng,30\nBo Ng,50', [null, null]],
+    ['No.,Name,HW\n1,Bo Ng,50\n2,Bo Ng,30', 'No.,Name,HW\n1,Bo Ng,30\n2,Bo Ng,50', [null, null]],
+    ['Name,HW\nBo Ng,\nBo Ng,', 'Name,HW\nAl Roy,\nBo Ng,\nBo Ng,', [null, null, null]],
+  ])('to the second namesake in %j goes by her own columns in %j', (before, after, totals) => {
+    const uploads = [upload('a.json')];
+    const { classList, work } = graded(before, uploads);
+    const marks = savedMarks([[work[0]!.submitter, { entries: [classList.entries[1]!] }]], classList);
+    expect(graded(after, uploads, undefined, marks).totals).toEqual(totals);
+  });
+
+  test('in another list keeps the marks that the work got in a download', () => {
+    function matched(path: string, list: string, earlier: readonly Mark[]) {
+      const rows = rowsOf([{ ...resultOf(upload(path)), profile: 'bo' }]);
+      const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'));
+      const tableWith = (marks: readonly Mark[]) =>
+        classTableOf(rows, {
+          assignedTasks: ['task'],
+          titles: new Map(),
+          classList,
+          marks: latestMarks(marks),
+        });
+
+      const { submitter } = matchedWorkIn(tableWith(earlier), true)[0]!;
+      const match = savedMarks([[submitter, { entries: [classList.entries[0]!] }]], classList);
+      const marks = [...earlier, ...match.values()];
+      return { marks, student: tableWith(marks).students[0]! };
+    }
+
+    const first = matched('all.zip/Bo Ng_501_assignsubmission_file/bo.zip/a.json', LIST, []);
+    const mark: Mark = { ...taskId(first.student.files[0]!), share: 1, comment: '', at: 2 };
+    const later = matched('bo.zip/a.json', 'Name,Day\nBo Ng,Mon\nBo Ng,Fri', [...first.marks, mark]);
+    expect(later.student.total).toBe(1);
   });
 
   test('changes an automatic match', () => {

@@ -60,8 +60,11 @@ const MAX_NAME_LENGTH = 100;
 
 export const canBeName = (text: string): boolean => text.length <= MAX_NAME_LENGTH && /\p{L}/u.test(text);
 
-/** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. */
-export const idIn = (cell = ''): string => keyOfName(cell).replace(/^#/, '');
+/** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. pandas writes 410007 as 410007.0. */
+export const idIn = (cell = ''): string =>
+  keyOfName(cell)
+    .replace(/^#/, '')
+    .replace(/^(\d+)[.,]00?$/, '$1');
 
 export const widthOf = (rows: readonly Cells[]): number =>
   rows.reduce((widest, row) => Math.max(widest, row.length), 0);

@@ -129,10 +129,31 @@ function teamsIn({ rows, worksheet }: ListFile, teamColumn: number): string[] {
 
 const NO_CLUES: Clues = { submitters: [], platforms: [], title: '' };
 
+const EMPTY_LINE = /^[\s,;|]*(?:""[\s,;|]*)*$/;
+
+/** Up to this many in a row are part of the list's layout, which the saved gradebook keeps. */
+const MAX_EMPTY_LINES = 1_000;
+
+/** Excel may save a million rows of only commas, and every later step would read them. */
+function withoutManyEmptyLines(text: string): string {
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
+  const kept: string[] = [];
+
+  let start = 0;
+  for (let end = 0; end <= lines.length; end++) {
+    if (end < lines.length && EMPTY_LINE.test(lines[end]!)) continue;
+
+    const empty = end - start > MAX_EMPTY_LINES ? [] : lines.slice(start, end);
+    kept.push(...empty, lines[end] ?? '');
+    start = end + 1;
+  }
+  return kept.join('');
+}
+
 export function readClassList(file: string): ClassList | BadInput {
   const hasByteOrderMark = file.startsWith(BYTE_ORDER_MARK);
   const lineEnd = /^[^\n]*\r/.test(file) ? '\r\n' : '\n';
-  const text = file.slice(Number(hasByteOrderMark));
+  const text = withoutManyEmptyLines(file.slice(Number(hasByteOrderMark)));
   const delimiter = delimiterOf(text);
   const parsed = parseRows(text, delimiter);
   const [error] = parsed.errors;

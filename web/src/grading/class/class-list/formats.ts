@@ -20,8 +20,8 @@ export interface GradebookFormat {
   newColumn: { suffix?: string; advice?(maximum: number): string } | null;
   /** Why the importer may not read the numbers in this column as points. */
   warningFor?(heading: string): string | undefined;
-  /** Why the table cannot take points at all. */
-  refusal?(table: Table): string | undefined;
+  /** Why the table, or the chosen column, cannot take points at all. */
+  refusal?(table: Table, column: number | null): string | undefined;
   /** Whether some versions of the importer skip a grade of 0. */
   skipsZero?: true;
   /** The delimiters that the importer reads; undefined keeps the file's own. */
@@ -40,9 +40,13 @@ const MAXIMUM_IN_HEADING = [
   /[([]\s*(\d+(?:[.,]\d+)?)\s*(?:points?|pts?\.?|marks?|Punkte|分)\s*[)\]]/i,
 ];
 
+const PERCENTAGE_COLUMN = /\(Percentage\)\s*$/;
+
+/** Headings that only Moodle's export of its full gradebook has. */
+const MOODLE_GRADEBOOK = /^(Assignment: |Course total \(|Last downloaded from this course)/;
+
 function maximumInHeading(heading: string): number {
-  // Moodle's full gradebook names the kind of number instead.
-  if (/\(Percentage\)\s*$/.test(heading)) return 100;
+  if (PERCENTAGE_COLUMN.test(heading)) return 100;
   return numberInCell(MAXIMUM_IN_HEADING.map((pattern) => pattern.exec(heading)?.[1]).find(Boolean));
 }
 
@@ -56,6 +60,12 @@ const PLAIN_LIST: GradebookFormat = {
   maximum(column, { head, body }) {
     const inRow = numberInCell(body.find(isMaximumRow)?.[column]);
     return Number.isNaN(inRow) ? maximumInHeading(head[column]!) : inRow;
+  },
+  // Moodle's importer reads every number as points (grade/import/csv/classes/load_data.php).
+  refusal({ head }, column) {
+    const isPercentage = column !== null && PERCENTAGE_COLUMN.test(head[column]!);
+    if (!isPercentage || !head.some((heading) => MOODLE_GRADEBOOK.test(heading))) return undefined;
+    return 'This column has percentages, but Moodle imports every number as points. Export the gradebook again with the grade display type “Real”.';
   },
   newColumn: {},
 };

@@ -1,7 +1,16 @@
-/** Remarks on the teacher's decisions for a student. Her points "lapse" when another answer counts instead. */
+/** Remarks on the teacher's decisions for a student. Her points "lapse" when another answer counts instead, or when a corrected key accepts the answer. */
 import { pointsEarned } from './counting';
 import { decisionOn, hasText, outcomeOf, shownPoints, type Item } from '../marks/items';
-import { assignmentOf, isOverride, questionOf, taskId, WHOLE_TASK, type Marks } from '../marks/marks';
+import {
+  answerId,
+  assignmentOf,
+  isOverride,
+  keyOfAnswer,
+  questionOf,
+  taskId,
+  type AnswerId,
+  type Marks,
+} from '../marks/marks';
 import type { UnclearMark } from '../marks/owners';
 import { nameOfItem, type Answered } from './reasons';
 import type { Remark } from '../students/students';
@@ -60,19 +69,21 @@ export function lapseRemarks(tasks: readonly Answered[], marks: Marks): Remark[]
     const own = overrides.filter(
       (one) => one.task === result.exercise && assignments.includes(one.assignment),
     );
-    const lapsed = (question: string, name: string, maxPoints: number): Remark[] => {
-      const mark = own.find((one) => questionOf(one) === question);
+    const lapsed = (answer: AnswerId, name: string, maxPoints: number): Remark[] => {
+      const mark = own.find((one) => questionOf(one) === questionOf(answer));
       if (!mark) return [];
 
       const given = `${shownPoints(mark.share! * maxPoints)} of ${maxPoints}`;
-      const text = `The ${given} that you gave for ${name} no longer counts, because the answer has changed.`;
+      const isCorrected = 'isCredit' in mark && mark.isCredit && keyOfAnswer(mark) === keyOfAnswer(answer);
+      const cause = isCorrected ? 'your corrected key accepts the answer' : 'the answer has changed';
+      const text = `The ${given} that you gave for ${name} no longer counts, because ${cause}.`;
       return [{ kind: 'lapsed', text }];
     };
 
     const graded = (result.items ?? []).filter((item) => !isMarked(item));
     return [
-      ...lapsed(WHOLE_TASK, `“${title}”`, points),
-      ...graded.flatMap((item) => lapsed(item.id, nameOfItem(task, item), item.points)),
+      ...lapsed(taskId(result), `“${title}”`, points),
+      ...graded.flatMap((item) => lapsed(answerId(result, item), nameOfItem(task, item), item.points)),
     ];
   });
 }

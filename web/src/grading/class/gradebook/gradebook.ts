@@ -3,7 +3,7 @@ import { BYTE_ORDER_MARK, inQuotes, quoted, withoutFormulas } from '../../csv';
 import { keyOfName, wordsOf } from '../names/names';
 import { formatOf, type Table } from '../class-list/formats';
 import { PLATFORMS } from '../submissions/platforms';
-import type { ClassList } from '../class-list/class-list';
+import type { ClassList, ListEntry } from '../class-list/class-list';
 import { headingOf, isEmptyRow, isMaximumRow, numberInCell, widthOf } from '../class-list/cells';
 import { rounded } from '../class-table/counting';
 import type { ClassTable } from '../class-table/class-table';
@@ -52,9 +52,14 @@ export function maximumOf(classList: ClassList, { index }: GradeColumn): number 
   return formatOf(classList.platform).maximum(index, tableOf(classList));
 }
 
-/** What to propose for `outOf`. A column for extra credit is out of 0, and takes points as they are. */
-export function proposedMaximum(classList: ClassList, column: GradeColumn, max: number): number {
+/** What a full score becomes in the column. Null if it exists and the list does not say, so that the teacher has to. */
+export function knownMaximum(classList: ClassList, column: GradeColumn, max: number): number | null {
+  if (column.index === null || max === 0) return max;
+
   const maximum = maximumOf(classList, column);
+  if (Number.isNaN(maximum)) return null;
+
+  // A column for extra credit is out of 0, and takes points as they are.
   return maximum > 0 ? maximum : max;
 }
 
@@ -121,6 +126,17 @@ export interface Answers {
   /** What a full score becomes in the column. */
   outOf: number;
   decimalMark?: DecimalMark | undefined;
+  /** Whether the teacher has asked to replace this cell. Otherwise it stays. */
+  replaces?: (cell: Omit<DifferingCell, 'isReplaced'>) => boolean;
+}
+
+/** A filled cell that differs from the student's grade, such as one with the teacher's penalty for late work. */
+export interface DifferingCell {
+  entry: ListEntry;
+  label: string;
+  before: string;
+  grade: number;
+  isReplaced: boolean;
 }
 
 export interface Gradebook {
@@ -129,6 +145,7 @@ export interface Gradebook {
   needsDecimalMark: boolean;
   /** How many students got a grade. */
   filled: number;
+  differing: DifferingCell[];
   warnings: string[];
   /** How the grades get into the teacher's workbook. Undefined if the file is for a platform, or was text. */
   pasteAdvice: string | undefined;
@@ -199,14 +216,15 @@ const lettersOfColumn = (index: number): string =>
 export const gradeFor = (total: number, max: number, outOf: number): number =>
   outOf === max || max === 0 ? total : rounded((total * outOf) / max);
 
-export const refusalOf = (classList: ClassList): string | undefined =>
-  formatOf(classList.platform).refusal?.(tableOf(classList));
+/** Why the list, or this column of it, cannot take points. */
+export const refusalOf = (classList: ClassList, column: GradeColumn | null): string | undefined =>
+  formatOf(classList.platform).refusal?.(tableOf(classList), column?.index ?? null);
 
 export function fillGradebook(
   classList: ClassList,
   { students, maxPoints }: ClassTable,
   column: GradeColumn,
-  { outOf, decimalMark }: Answers,
+  { outOf, decimalMark, replaces }: Answers,
 ): Gradebook {
   const { platform, header } = classList;
   const format = formatOf(platform);
@@ -228,10 +246,11 @@ export function fillGradebook(
   const warnings = importWarnings(classList, column, outOf);
   const filledRows: number[] = [];
   const withZero: string[] = [];
+  const differing: DifferingCell[] = [];
   for (const { entry, label: name, total } of students) {
     if (entry === null) continue;
     const row = rows[entry.row]!;
-    const before = row[index];
+    const before = row[index] ?? '';
     // Canvas would take an emptied cell as an order to delete the grade.
     if (total === null || isExcused(before)) {
       if (!isBlank(before)) warnings.push(`${name} keeps the earlier “${before}”.`);
@@ -239,10 +258,18 @@ export function fillGradebook(
     }
 
     const grade = gradeFor(total, maxPoints, outOf);
-    if (!isBlank(before) && numberInCell(before) !== grade)
-      warnings.push(`${name}: ${grade} replaces “${before}”.`);
-    row[index] = written(grade);
     filledRows.push(entry.row);
+
+    if (!isBlank(before)) {
+      if (numberInCell(before) === grade) continue;
+
+      const cell = { entry, label: name, before: before.trim(), grade };
+      const isReplaced = replaces?.(cell) ?? false;
+      differing.push({ ...cell, isReplaced });
+      if (!isReplaced) continue;
+    }
+
+    row[index] = written(grade);
     if (grade === 0) withZero.push(name);
   }
 
@@ -253,11 +280,13 @@ export function fillGradebook(
 
   if (format.lastColumn) endRowsWith(format.lastColumn, rows.slice(header));
   const needsDecimalMark = ownMark === undefined && !numbers.every(Number.isInteger);
-  const canSave = refusalOf(classList) === undefined && (decimalMark !== undefined || !needsDecimalMark);
+  const canSave =
+    refusalOf(classList, column) === undefined && (decimalMark !== undefined || !needsDecimalMark);
   return {
     text: canSave ? fileOf(classList, rows) : null,
     needsDecimalMark,
     filled: filledRows.length,
+    differing,
     warnings,
     pasteAdvice: pasteAdvice(classList, column, filledRows),
   };

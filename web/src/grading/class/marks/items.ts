@@ -39,6 +39,8 @@ export function hasKey({ kind }: Item): boolean {
   }
 }
 
+export const isWrongByKey = (item: Item): boolean => hasKey(item) && item.automatic_share === 0;
+
 /** The goal's answer is a run, which every file has. */
 export const isAnswered = ({ kind, answer }: Item): boolean => kind === 'goal' || answer !== '';
 

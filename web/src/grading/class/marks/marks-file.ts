@@ -26,6 +26,7 @@ export function fieldsOfMark(mark: Mark): object {
     ...(mark.kind !== 'accepted' && ownerFieldsOf(mark)),
     share: mark.share,
     ...(mark.kind === 'item' && { kept: mark.kept }),
+    ...(isOverride(mark) && mark.isCredit && { is_credit: true }),
     comment: mark.comment,
     at: mark.at,
   };
@@ -67,7 +68,8 @@ export function markAt(value: unknown, place: string): Mark {
   const at = integerAt(fields['at'], `${place}.at`, Number.MAX_SAFE_INTEGER);
   if (scope === 'match') {
     const [team, student] = [optionalText('team'), optionalText('student')];
-    const to = { name: text('name'), ids: texts('ids'), place: text('place'), team, student };
+    const signs = fields['signs'] === undefined ? undefined : texts('signs');
+    const to = { name: text('name'), ids: texts('ids'), place: text('place'), signs, team, student };
     const id = { assignment: text('assignment'), task: '', submitter: text('submitter') };
     return { kind: 'match', ...id, to, share, comment: '', at };
   }
@@ -102,6 +104,8 @@ export function markAt(value: unknown, place: string): Mark {
 
   const own = { ...mark, ...owner };
   if (scope === undefined) return { kind: 'written', ...own, question, digest };
-  if (question !== WHOLE_TASK) return { kind: 'item', ...own, question, digest, kept };
-  return digest === '' ? { kind: 'missing', ...own } : { kind: 'task', ...own, digest };
+
+  const credit = fields['is_credit'] === true && { isCredit: true };
+  if (question !== WHOLE_TASK) return { kind: 'item', ...own, question, digest, kept, ...credit };
+  return digest === '' ? { kind: 'missing', ...own } : { kind: 'task', ...own, digest, ...credit };
 }

@@ -64,7 +64,18 @@ interface Kept {
   kept?: string | undefined;
 }
 
-export type Decision = (WrittenId | AcceptedId | (ItemId & Kept) | TaskId | MatchDecision) & {
+interface Credit {
+  /** Set if the points are for an answer that the key rejected. They lapse once a corrected key accepts it. */
+  isCredit?: boolean | undefined;
+}
+
+export type Decision = (
+  | WrittenId
+  | AcceptedId
+  | (ItemId & Kept & Credit)
+  | (TaskId & Credit)
+  | MatchDecision
+) & {
   /** A fraction of the full points, which an edit may change. Null if the teacher gave none, or removed them. */
   share: number | null;
   comment: string;
@@ -153,9 +164,17 @@ export function withMarks<File extends Markable>(result: File, own: Marks, all: 
 
   const canHaveMark = own.size > 0 && result.digest !== undefined;
   const mark = canHaveMark ? own.get(keyOfAnswer(taskId(result))) : undefined;
+  if (mark && isOutdatedCredit(mark, marked.items)) return marked;
+
   const override = mark ?? result.override;
   if (override === undefined || override.share === null) return marked;
   return withOverride(marked, { share: override.share, comment: override.comment, at: override.at });
+}
+
+/** Whether the teacher gave credit for wrong answers, which her corrected key now accepts. */
+function isOutdatedCredit(mark: Mark, items: readonly Item[] | undefined): boolean {
+  const isRight = ({ automatic_share, changed, kept }: Item) => automatic_share === 1 && (!changed || kept);
+  return isOverride(mark) && mark.isCredit === true && items !== undefined && items.every(isRight);
 }
 
 function markedItem(result: Markable, item: Item, ownMarks: Marks, all: Marks): Item {
@@ -179,6 +198,12 @@ function markedItem(result: Markable, item: Item, ownMarks: Marks, all: Marks): 
     marked.kept = own.kept !== undefined && own.kept === item.changed_to;
     if (own.share === null) delete marked.override;
     else marked.override = own.share;
+
+    // The comment explained the points, so it lapses with them.
+    if (isOutdatedCredit(own, [marked])) {
+      delete marked.override;
+      delete marked.comment;
+    }
   }
   if (forClass) marked.accepted = forClass.share !== null;
   return withDecidedShare(marked);

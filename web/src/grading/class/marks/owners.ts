@@ -8,6 +8,7 @@ import type { ComparedResult } from '../../results';
 import { indexBy, lookUp } from '../names/index-by';
 import { answerId, assignmentOf, keyOfAnswer, taskId, type Mark, type Marks, type OwnMark } from './marks';
 import { keyOfName } from '../names/names';
+import { isSamePerson, personIn } from '../students/hand-matches';
 import { sharedWorkOf } from '../students/other-names';
 import type { Class, UngradedStudent } from '../students/students';
 import { profileOf, withoutPath } from '../submissions/uploads';
@@ -100,7 +101,7 @@ interface Owners {
 /** Returns a function that finds a mark's owners. `byKey` lists the students by the keys of their uploads. */
 function ownerFinder(
   marks: readonly OwnMark[],
-  { students, personOf, hasListedNamesake }: Class<ComparedResult>,
+  { students, matchOf, hasListedNamesake }: Class<ComparedResult>,
   byKey: ReadonlyMap<string, Student[]>,
   startedAt?: StartedAt,
 ) {
@@ -130,6 +131,15 @@ function ownerFinder(
     return dates.length > 0 && dates.every((date) => date - mark.at > MAX_AGE_MS);
   }
 
+  /** For each of the student's matches, whether it names the same person as the marked upload's match. */
+  function compareMatches(mark: OwnMark, student: Student): (boolean | undefined)[] {
+    const marked = matchOf(mark.upload);
+    if (!marked || personIn(marked) === undefined) return [];
+
+    const matches = uploadKeysOf(student).flatMap((key) => matchOf(key) ?? []);
+    return matches.filter(personIn).map((match) => isSamePerson(marked, match));
+  }
+
   /** Whether the name alone shows that the mark is for this student, who is the only one left with that name. */
   function isNameEnough(mark: OwnMark, student: Student): boolean {
     // Up to version 4, a mark named no upload. Other marks may still show that two accounts have this name.
@@ -141,6 +151,7 @@ function ownerFinder(
 
     // The mark's account or profile would have identified this student, so she may only share the name.
     if (mark.uploader || (mark.profile && student.files.some(({ profile }) => profile))) return false;
+    if (compareMatches(mark, student).length > 0) return false;
     if (student.entry) return !hasListedNamesake(mark.name);
     return uploadKeysOf(student).some((key) => withoutPath(key) === withoutPath(upload));
   }
@@ -153,18 +164,17 @@ function ownerFinder(
     }
 
     // None of those is here. Take the students with the mark's name, except those whom other evidence rules out.
-    const person = personOf(mark.upload);
-    const peopleIn = (student: Student) => uploadKeysOf(student).flatMap((key) => personOf(key) ?? []);
+    const verdictsOn = (student: Student) => compareMatches(mark, student);
     const isRuledOut = (student: Student): boolean =>
       isExcluded(student, mark) ||
       (mark.uploader !== undefined && student.submitters.some(({ uploader }) => uploader)) ||
-      (person !== undefined && peopleIn(student).length > 0 && !peopleIn(student).includes(person));
+      (verdictsOn(student).includes(false) && !verdictsOn(student).includes(true));
     const named = lookUp(byName, [keyOfAuthor(mark.assignment, mark.name)]).filter((one) => !isRuledOut(one));
 
     // Among them, the teacher's match or the same profile is proof.
     const proven = named.filter(
       (student) =>
-        (person !== undefined && peopleIn(student).includes(person)) ||
+        verdictsOn(student).includes(true) ||
         (mark.profile !== undefined && student.files.some((file) => profileOf(file) === mark.profile)),
     );
     if (areOneStudentOrTeam(proven)) return { students: proven, isSure: true };

@@ -7,9 +7,11 @@ import { digest } from '../../../share/digest';
 import type { Result } from '../../results';
 import { segmentsOf } from '../submissions/gradescope-metadata';
 import { indexBy, lookUp } from '../names/index-by';
-import { isSameName, keyOfName } from '../names/names';
+import { areOfOneKind, isSameName, keyOfName } from '../names/names';
 import type { ClassList, ListEntry } from '../class-list/class-list';
+import { idIn } from '../class-list/cells';
 import { idsInCell } from '../class-list/row-index';
+import { NamesakeRows } from './namesake-rows';
 import type { Recipient } from './teams';
 import type { Upload } from '../submissions/uploads';
 
@@ -23,6 +25,8 @@ export interface MatchedRow {
   team?: string | undefined;
   /** The list's digest and the row's index. */
   place: string;
+  /** For a row that neither its name nor an ID identifies, as in `NamesakeRows`. */
+  signs?: string[] | undefined;
   /** Set instead of a row. Uploads with the same text here are one student's, and those with different texts are not. */
   student?: string | undefined;
 }
@@ -49,6 +53,22 @@ export function personIn({ to: { student, name, ids, place } }: MatchMark): stri
   return ids.length > 0 ? `row ${keyOfName(name)} ${ids[0]}` : `row ${place}`;
 }
 
+/** Whether two matches name the same student. Undefined if that is unknown, as with two unrelated class lists. */
+export function isSamePerson(one: MatchMark, other: MatchMark): boolean | undefined {
+  if (personIn(one) === undefined || personIn(other) === undefined) return undefined;
+  if (personIn(one) === personIn(other)) return true;
+
+  const listOf = ({ to }: MatchMark): string => to.place.split(' ')[0]!;
+  if (listOf(one) === listOf(other)) return false;
+
+  const [ids, otherIds] = [one.to.ids.map(idIn), other.to.ids.map(idIn)];
+  if (ids.length > 0 && ids[0] === otherIds[0]) return true;
+
+  // A row may also have a partner's ID, so a shared one proves nothing.
+  if (ids.some((id) => otherIds.includes(id))) return undefined;
+  return ids.some((id) => otherIds.some((otherId) => areOfOneKind(id, otherId))) ? false : undefined;
+}
+
 /** A match holds for one assignment, because the next one's "Ann" may be another student. */
 export const scopeOfMatch = ({ made_for, exercise }: Result): string => made_for?.identity ?? exercise;
 
@@ -59,7 +79,8 @@ const MAX_IDS = 20;
  * grades.
  */
 function idsByEntry({ rows, entries }: ClassList): Map<ListEntry, string[]> {
-  const canIdentify = (id: string): boolean => id.length <= MAX_ID_LENGTH && !/^\d{1,3}([.,]\d+)?$/.test(id);
+  const canIdentify = (id: string): boolean =>
+    id.length <= MAX_ID_LENGTH && !/^\d{1,3}([.,]\d+)?(%|\/\d{1,3})?$/.test(id);
   const cellsOf = ({ row }: ListEntry) =>
     rows[row]!.flatMap((cell, column) => idsInCell(cell).map((id) => ({ id, key: `${column} ${id}` })));
   const owners = indexBy(entries, (entry) => cellsOf(entry).map(({ key }) => key));
@@ -127,19 +148,21 @@ export const asDifferentStudents = (all: readonly Chosen[0][]): Chosen[] =>
 function rowWriter(classList: ClassList): (recipient: Recipient) => MatchedRow {
   const idsOf = idsByEntry(classList);
   const list = digestOf(classList);
+  const namesakeRows = new NamesakeRows(classList);
 
   return ({ entries, team }) => {
     if (team !== undefined) return { ...NO_ROW, team: team.slice(0, MAX_ID_LENGTH) };
 
     const entry = entries[0]!;
     const ids = idsOf.get(entry)!;
-    // Without an ID, a name that two rows share could find the wrong one. Only `place` identifies the row then.
+    // Without an ID, a name that two rows share could find the wrong one.
     const isAmbiguous =
       ids.length === 0 && classList.entries.filter(({ name }) => isSameName(name, entry.name)).length > 1;
     return {
       name: isAmbiguous ? '' : entry.name.slice(0, MAX_ID_LENGTH),
       ids,
       place: `${list} ${entry.row}`,
+      ...(isAmbiguous && { signs: namesakeRows.signsOf(entry) }),
     };
   };
 }
@@ -186,14 +209,19 @@ export function chosenRows(
   const list = digestOf(classList);
   const idsOf = idsByEntry(classList);
   const byId = indexBy(classList.entries, (entry) => idsOf.get(entry)!);
+  let namesakeRows: NamesakeRows | undefined;
 
-  function entriesFor({ name, ids, place }: MatchedRow): ListEntry[] {
+  function entriesFor({ name, ids, place, signs }: MatchedRow): ListEntry[] {
     // In the very same list, even two equal rows are told apart.
     if (place.startsWith(`${list} `))
       return classList.entries.filter(({ row }) => place === `${list} ${row}`);
 
+    if (signs) return (namesakeRows ??= new NamesakeRows(classList)).withSigns(signs);
+
     const hasName = (entry: ListEntry): boolean => entry.names.some((own) => isSameName(own, name));
-    const withId = lookUp(byId, ids).filter((entry) => name === '' || entry.name === '' || hasName(entry));
+    const withId = lookUp(byId, ids.map(idIn)).filter(
+      (entry) => name === '' || entry.name === '' || hasName(entry),
+    );
     if (withId.length > 0) return withId;
 
     // The same name with another ID may be another person.

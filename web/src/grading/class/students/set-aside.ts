@@ -1,7 +1,7 @@
 /**
- * Handles files for assignments other than the `graded` ones, as when a teacher drops the exports of weeks 4 and 5
- * together. An export is a platform's download of all uploads for one assignment. Each student should get one row, and
- * her files for the other week are "set aside": they do not count, and a remark says so.
+ * Handles the files for other assignments that `forChosenAssignment` leaves: a wrong file in this week's export, the
+ * exports of two weeks in one folder, and all of them if several assignments are `graded`. Each student should get one
+ * row. If she also has work for this assignment, her other files do not count, and a remark says so.
  */
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
 import { parentOf } from '../../../share/submission-files';

@@ -8,7 +8,7 @@ import type { AssignmentName } from '../../../share/assignment-id';
 import type { ComparedResult } from '../../results';
 import { Claims } from './claims';
 import { segmentsOf } from '../submissions/gradescope-metadata';
-import { chosenRows, matchesByUpload, personIn, type MatchMark } from './hand-matches';
+import { chosenRows, matchesByUpload, type MatchMark } from './hand-matches';
 import { indexBy, lookUp } from '../names/index-by';
 import { matchesOf, textsOf, type Match } from './matching';
 import { idsIn, keyOfName, wordsOf } from '../names/names';
@@ -96,8 +96,8 @@ const CANVAS_TEAMS =
 
 export interface Class<File> {
   students: UngradedStudent<File>[];
-  /** The person to whom the teacher matched the upload with this key, as in `personIn`. The upload may be absent. */
-  personOf(key: string | undefined): string | undefined;
+  /** The teacher's latest match for the upload with this key. The upload may be absent. */
+  matchOf(key: string | undefined): MatchMark | undefined;
   /** Whether two students on the class list might type this. */
   hasListedNamesake(typed: string): boolean;
 }
@@ -141,10 +141,10 @@ export function studentsOf<File extends ComparedResult>(
   noteOtherNames(students, classList?.platform ?? null);
 
   const oldestFirst = matchMarks.toSorted((one, other) => one.at - other.at);
-  const people = new Map(oldestFirst.map((match) => [match.submitter, personIn(match)]));
+  const latest = new Map(oldestFirst.map((match) => [match.submitter, match]));
   return {
     students,
-    personOf: (key) => (key === undefined ? undefined : people.get(key)),
+    matchOf: (key) => (key === undefined ? undefined : latest.get(key)),
     hasListedNamesake: (typed) => claims?.index.fitsSeveral(typed) ?? false,
   };
 }

@@ -6,7 +6,7 @@
  */
 import { isZipName } from '../../../files/decoded';
 import { digest } from '../../../share/digest';
-import type { ComparedResult } from '../../results';
+import type { ComparedResult, Result } from '../../results';
 import { segmentsOf } from './gradescope-metadata';
 import { indexBy } from '../names/index-by';
 import { fitsPerson, keyOfName, lettersOf, tidy, wordsOf } from '../names/names';
@@ -30,7 +30,7 @@ export interface Upload<File extends ComparedResult = ComparedResult> {
 }
 
 /** The names that students typed into these files, with one spelling for each. */
-export function typedIn(files: readonly ComparedResult[]): string[] {
+export function typedIn(files: readonly Result[]): string[] {
   const names = files.map(({ studentName }) => tidy(studentName)).filter((name) => name !== '');
   const spellings = indexBy(names.sort(), (name) => [keyOfName(name)]);
   return Array.from(spellings.values(), ([first]) => first!);
@@ -58,10 +58,10 @@ export function repeatsTask(files: readonly ComparedResult[]): boolean {
 const foldersOf = (path: string): string[] => segmentsOf(path).slice(0, -1);
 
 /** The folder or zip that directly holds a file. */
-export const folderOf = ({ file }: ComparedResult): string => foldersOf(file).join('/');
+export const folderOf = ({ file }: Result): string => foldersOf(file).join('/');
 
 /** For "a/b/c.json", returns "a" and "a/b". */
-function pathsAround(file: string): string[] {
+export function pathsAround(file: string): string[] {
   const folders = foldersOf(file);
   return folders.map((_, last) => folders.slice(0, last + 1).join('/'));
 }
