@@ -4,6 +4,7 @@ mod crashes;
 mod failing_disk;
 mod processes;
 
+use std::assert_matches;
 use std::fs;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -79,7 +80,7 @@ fn a_write_that_is_repeated_or_skipped_is_refused_also_after_compacting() {
 
     for ids in [&[1][..], &[3], &[2, 2]] {
         let writes: Vec<_> = ids.iter().map(|&id| write(id, 1)).collect();
-        assert!(matches!(file.append(&writes), Err(OutOfOrder { .. })), "{ids:?}");
+        assert_matches!(file.append(&writes), Err(OutOfOrder { .. }), "{ids:?}");
     }
 
     file.append(&[write(2, 1)]).unwrap();
@@ -100,7 +101,7 @@ fn a_record_that_is_in_the_file_twice_is_never_applied_twice() {
     assert_eq!(scratch.last_index(), 2);
 
     fs::write(&scratch.0, [&bytes[..second], &bytes[first..second]].concat()).unwrap();
-    assert!(matches!(scratch.open(&options(0)), Err(Damaged)));
+    assert_matches!(scratch.open(&options(0)), Err(Damaged));
 }
 
 #[test]
@@ -110,19 +111,19 @@ fn the_file_of_another_replica_or_cluster_is_refused_and_left_alone() {
     let before = scratch.bytes();
 
     for stranger in [options(1), NodeOptions { cluster: 8, ..options(0) }] {
-        assert!(matches!(scratch.open(&stranger), Err(OtherOwner { cluster: CLUSTER, id: NodeId(0) })));
-        assert!(matches!(LogFile::convert(&scratch.0, &stranger), Err(OtherOwner { .. })));
+        assert_matches!(scratch.open(&stranger), Err(OtherOwner { cluster: CLUSTER, id: NodeId(0) }));
+        assert_matches!(LogFile::convert(&scratch.0, &stranger), Err(OtherOwner { .. }));
     }
-    assert!(matches!(scratch.open(&NodeOptions { roster: Roster::of(5), ..options(0) }), Err(OtherFounders)));
-    assert!(matches!(LogFile::create(&scratch.0, &options(0), Micros::ZERO), Err(AlreadyExists)));
+    assert_matches!(scratch.open(&NodeOptions { roster: Roster::of(5), ..options(0) }), Err(OtherFounders));
+    assert_matches!(LogFile::create(&scratch.0, &options(0), Micros::ZERO), Err(AlreadyExists));
     assert_eq!(scratch.bytes(), before);
 }
 
 #[test]
 fn a_replica_outside_its_roster_or_without_a_file_does_not_start() {
     let scratch = Scratch::new("roster");
-    assert!(matches!(LogFile::create(&scratch.0, &options(3), Micros::ZERO), Err(NotInRoster(NodeId(3)))));
-    assert!(matches!(scratch.open(&options(0)), Err(Missing)));
+    assert_matches!(LogFile::create(&scratch.0, &options(3), Micros::ZERO), Err(NotInRoster(NodeId(3))));
+    assert_matches!(scratch.open(&options(0)), Err(Missing));
 }
 
 #[test]
@@ -149,7 +150,7 @@ fn an_unsynced_write_with_a_hole_is_dropped() {
     let mut torn = scratch.bytes();
     torn[4_096..8_192].fill(0);
     fs::write(&scratch.0, &torn).unwrap();
-    assert!(matches!(scratch.open(&options(0)), Err(Damaged)), "the header says that it was synced");
+    assert_matches!(scratch.open(&options(0)), Err(Damaged), "the header says that it was synced");
 
     torn[..synced.len()].copy_from_slice(&synced);
     fs::write(&scratch.0, &torn).unwrap();
@@ -198,10 +199,10 @@ fn a_file_that_was_opened_again_or_deleted_acknowledges_nothing_more() {
     let scratch = Scratch::new("replaced");
     let mut first = scratch.create();
     let (mut second, _) = LogFile::open(&scratch.0, &options(0), Micros::ZERO).unwrap();
-    assert!(matches!(first.append(&[write(1, 1)]), Err(LogFileError::Replaced)));
+    assert_matches!(first.append(&[write(1, 1)]), Err(LogFileError::Replaced));
 
     fs::remove_file(&scratch.0).unwrap();
-    assert!(matches!(second.compact(), Err(LogFileError::Replaced)));
+    assert_matches!(second.compact(), Err(LogFileError::Replaced));
 }
 
 #[test]
@@ -231,7 +232,7 @@ fn a_lock_file_that_is_not_writable_is_locked_read_only_or_named_in_the_error() 
     fs::create_dir(&lock_file).unwrap();
     let other_owner = fs::File::open(&lock_file).unwrap();
     other_owner.try_lock().unwrap();
-    assert!(matches!(scratch.open(&options(0)), Err(LogFileError::Locked)));
+    assert_matches!(scratch.open(&options(0)), Err(LogFileError::Locked));
     other_owner.unlock().unwrap();
     assert_eq!(scratch.last_index(), 0);
     fs::remove_dir(&lock_file).unwrap();
@@ -255,11 +256,11 @@ fn an_earlier_file_opens_only_after_its_conversion() {
     };
 
     fs::write(&scratch.0, old_file(&[1, 2, 2])).unwrap();
-    assert!(matches!(LogFile::convert(&scratch.0, &options(0)), Err(Damaged)), "a write is repeated");
+    assert_matches!(LogFile::convert(&scratch.0, &options(0)), Err(Damaged), "a write is repeated");
 
     // The host restarted after the second write.
     fs::write(&scratch.0, old_file(&[1, 2, 1, 2])).unwrap();
-    assert!(matches!(scratch.open(&options(0)), Err(NeedsConversion)));
+    assert_matches!(scratch.open(&options(0)), Err(NeedsConversion));
     for _ in 0..2 {
         LogFile::convert(&scratch.0, &options(0)).unwrap();
         assert_eq!(scratch.last_index(), 4);
