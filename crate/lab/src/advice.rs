@@ -1,4 +1,6 @@
-//! Why a replica may have counted wrongly. The rules in `rules.rs` know that it has, but cannot see its variables.
+//! Why a replica may have counted wrongly. The rules in `rules` know that it has, but cannot see its variables.
+
+use playground_programs::report::title::Title;
 
 use crate::causes::Cause;
 use crate::figure_2::name;
@@ -80,6 +82,26 @@ pub(crate) fn on_early_commit(call: &Call, past: &Past) -> String {
         advice.push("Check how you compute a majority, that each match_index starts at 0, and that it rises only to the match_index of a successful response".into());
     }
     advice.join(". ")
+}
+
+/// For a rule of Figure 2 that code with a snapshot can break by taking a position for an index.
+pub(crate) fn on_positions(call: &Call, title: &str) -> Option<String> {
+    const TITLES: [Title; 9] = [
+        Title::ApplyOutOfOrder,
+        Title::ClientLeftWaiting,
+        Title::CommitMissed,
+        Title::ConflictAccepted,
+        Title::EntryMisplaced,
+        Title::EntryRemoved,
+        Title::FalseAcknowledgement,
+        Title::WrongEntries,
+        Title::WrongPreviousEntry,
+    ];
+
+    let index = call.before.snapshot.last_included_index;
+    (index > 0 && TITLES.iter().any(|known| known.text() == title)).then(|| {
+        format!(" Its snapshot ends at index {index}, so check that you do not take a position in the log for an index (§7).")
+    })
 }
 
 pub(crate) fn on_several_causes(causes: &[Cause]) -> String {

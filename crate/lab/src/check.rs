@@ -4,7 +4,7 @@ use std::any::TypeId;
 
 use crate::evidence::Evidence;
 use crate::order::{self, NotPassed};
-use crate::process::Start;
+use crate::process::{self, Start};
 use crate::recording::Recording;
 use crate::search::{Failure, OtherPanic, Sample};
 use crate::{Replica, Step, example, platform, playback, report, search};
@@ -43,8 +43,14 @@ fn save_example(step: Step, start: Start<'_>, file: &str) {
 }
 
 pub(crate) fn try_step(step: Step, start: Start<'_>, file: &str) -> Result<(), String> {
-    let search::SearchOutcome { verdict, unrepeated, other_panic } = search::run(step, Sample::WHOLE, start);
+    if step == Step::Snapshot && !process::has_on_compact(start) {
+        return Err(report::WITHOUT_ON_COMPACT.into());
+    }
+
+    let search::SearchOutcome { verdict, unrepeated, other_panic, excused_panic } =
+        search::run(step, Sample::WHOLE, start);
     let mut warning = unrepeated.as_ref().map_or_default(report::of_unrepeated);
+    warning += &excused_panic.as_ref().map_or_default(|call| report::of_excused_panic(step, call));
     warning += match other_panic {
         Some(OtherPanic::Later) => {
             "\nThe panic in this test's output came later than this mistake, so fix the mistake first.\n"

@@ -76,7 +76,7 @@ impl Evidence {
             heading: format!("At {}, {replica}", seconds(call.at)),
             had: [
                 format!("has {}", words::fields(&call.before).join(", ")),
-                format!("has log: {}", words::entries(&call.before.log)),
+                format!("has log: {}", words::log(&call.kept_before)),
             ],
             got: words::input(&call.input, earlier.last().and_then(|previous| previous.timer)),
             did: outcome(call),
@@ -128,11 +128,11 @@ fn outcome(call: &Call) -> Vec<String> {
 
     let (before, after) = (words::fields(&call.before), words::fields(&call.after));
     let mut changed = Vec::from_iter(after.into_iter().filter(|field| !before.contains(field)));
-    if call.after.log != call.before.log {
-        changed.push(format!("log: {}", words::entries(&call.after.log)));
+    if call.kept_after.log != call.kept_before.log || call.after.snapshot != call.before.snapshot {
+        changed.push(format!("log: {}", words::log(&call.kept_after)));
     }
 
-    if call.panic.is_some() {
+    if call.panic.is_some() || call.excused_panic.is_some() {
         lines.push("panics".into());
     } else if !changed.is_empty() {
         lines.push(format!("ends with {}", changed.join(", ")));
@@ -154,7 +154,7 @@ fn effects(call: &Call) -> Vec<String> {
     let mut lines = Vec::from_iter(groups.map(words::effect));
 
     let is_silent = all.iter().all(|(effect, _)| matches!(effect, Effect::Save(_) | Effect::SetTimer(_)));
-    if is_silent && call.panic.is_none() && !call.is_start() {
+    if is_silent && call.panic.is_none() && !call.is_start() && !matches!(call.input, Input::Compact) {
         lines.push("sends nothing".into());
     }
     lines

@@ -16,6 +16,7 @@ use crate::host::Effect;
 use crate::process::{Call, Start};
 use crate::run::Run;
 use crate::scope::Scope;
+use crate::snapshot_schedules::LONGEST_COMPACTION_INTERVAL;
 use crate::{Role, Step};
 
 const REPLICAS: u8 = 5;
@@ -45,6 +46,7 @@ pub(crate) fn of(step: Step, start: Start<'_>) -> Option<Example> {
         Step::Commit => (serves, SEEDS_OF_SLOW_PEERS, "your replica answers clients"),
         Step::Crash => (restarts, SEEDS_OF_SLOW_PEERS, "your replica survives a crash"),
         Step::Cluster => (replaces_leader, SEEDS_OF_SLOW_PEERS, "your cluster replaces its leader"),
+        Step::Snapshot => (installs, SEEDS_OF_SLOW_PEERS, "a follower catches up with a snapshot"),
     };
 
     let try_story = |story: Story, seed| {
@@ -108,6 +110,26 @@ fn replaces_leader(script: &mut Script<'_>) -> Option<()> {
 
     script.add(Action::Restart(first));
     script.wait_for(&|call| call.replica == first.index() && call.after.store.len() == 2).map(drop)
+}
+
+fn installs(script: &mut Script<'_>) -> Option<()> {
+    let leader = script.elect_and_put("x")?;
+    let follower = NodeId((leader.0 + 1) % REPLICAS);
+    script.add(Action::Crash(follower));
+
+    // The leader has to compact an entry that the follower has missed.
+    for value in 2..=LONGEST_COMPACTION_INTERVAL + 2 {
+        script.add(put(0, Target::Replica(leader), "y", &value.to_string()));
+
+        let run = script.play(script.now + PAUSE, &|_| false)?;
+        let last_of_leader = run.calls.iter().rfind(|call| call.replica == leader.index())?;
+        if last_of_leader.after.snapshot.store.contains_key("y") {
+            break;
+        }
+    }
+
+    script.add(Action::Restart(follower));
+    script.wait_for(&|call| call.replica == follower.index() && call.install_snapshot().is_some()).map(drop)
 }
 
 fn takes_part(script: &mut Script<'_>) -> Option<()> {

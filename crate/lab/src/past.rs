@@ -8,6 +8,7 @@ use playground_programs::rules::conformance::SOONEST_ELECTION;
 
 use crate::host::{Effect, Saved};
 use crate::process::{Call, Input, Timer};
+use crate::rules::Peer;
 use crate::{Command, Entry, Message, ReplicaId, Request, Role};
 
 /// The starter asks for an election timeout of at least this.
@@ -29,6 +30,7 @@ pub(crate) struct CallMoment {
 pub(crate) enum Reset {
     Vote,
     Leader,
+    Snapshot,
     StepDown,
 }
 
@@ -38,7 +40,7 @@ impl Reset {
         let is_new_vote = (old.current_term, old.voted_for) != (new.current_term, new.voted_for);
 
         if call.current_leader().is_some() {
-            Some(Self::Leader)
+            Some(if call.install_snapshot().is_some() { Self::Snapshot } else { Self::Leader })
         } else if call.grants_vote() && is_new_vote {
             Some(Self::Vote)
         } else {
@@ -54,6 +56,8 @@ pub(crate) struct Past {
     pub voters: BTreeSet<ReplicaId>,
     /// The highest index that each peer has acknowledged to it as the leader of its current term.
     pub acknowledged: BTreeMap<ReplicaId, usize>,
+    /// What has passed between it and each peer while it leads its current term.
+    pub peers: BTreeMap<ReplicaId, Peer>,
     /// These only explain a wrong count: how many grants it has got in this term, and the votes and
     /// acknowledgements of earlier terms.
     pub grants: usize,
@@ -116,6 +120,7 @@ impl Past {
             self.earlier_voters.append(&mut self.voters);
             self.earlier_acknowledged.append(&mut self.acknowledged);
             self.grants = 0;
+            self.peers.clear();
         }
 
         match &call.input {
@@ -133,9 +138,9 @@ impl Past {
                 self.voters.insert(*from);
                 self.grants += 1;
             }
-            Input::Message(from, Message::AppendEntriesResponse(response)) if response.success => {
+            Input::Message(from, response) if let Some(index) = response.acknowledged() => {
                 let known = self.acknowledged.entry(*from).or_default();
-                *known = response.match_index.max(*known);
+                *known = index.max(*known);
             }
             Input::Request(request) if new.log.len() > old.log.len() => {
                 self.appended.push((request.clone(), new.log.len() - 1));
@@ -145,8 +150,23 @@ impl Past {
             }
             _ => {}
         }
+        self.follow_peers(CallMoment { nth, at: call.at }, call);
         self.follow_requests(call);
         self.follow_store(CallMoment { nth, at: call.at }, call);
+    }
+
+    fn follow_peers(&mut self, now: CallMoment, call: &Call) {
+        if call.after.role != Role::Leader {
+            return;
+        }
+        if let Input::Message(from, response) = &call.input
+            && response.term() == call.after.current_term
+        {
+            self.peers.entry(*from).or_default().note_response(now, response);
+        }
+        for id in (0..self.replicas).filter(|&id| id != call.replica) {
+            self.peers.entry(id).or_default().note_requests(id, call);
+        }
     }
 
     fn follow_requests(&mut self, call: &Call) {

@@ -7,6 +7,7 @@ use playground_programs::protocols::TrialJob;
 use playground_programs::report::title::Title;
 use playground_raft::raft::{Micros, NodeId};
 
+use crate::figure_2::name;
 use crate::process::{Call, Input};
 use crate::run::{Mistake, Run};
 use crate::wire;
@@ -47,6 +48,9 @@ impl Recording {
             }
             if call.panic.is_none() {
                 trial.run.took(wire::step(call, true));
+                if let Some(event) = compaction(call) {
+                    trial.run.observer.tracer.record(|_| event);
+                }
             }
 
             // A further call at the same moment could change what the picture shows.
@@ -74,6 +78,21 @@ impl Recording {
             (is_answer && *arrives == mistake.at).then_some(*at)
         })
     }
+}
+
+/// The variables have the whole log. This tells the page which part of it the snapshot has replaced.
+fn compaction(call: &Call) -> Option<ProgramEvent> {
+    let snapshot = call.after.snapshot.last_included_index;
+    let has_changed = call.is_start() || snapshot != call.before.snapshot.last_included_index;
+
+    (has_changed && snapshot > 0).then(|| ProgramEvent::Log {
+        at: call.at,
+        member: name(call.replica),
+        from: call.after.log.len(),
+        entries: Vec::new(),
+        snapshot: snapshot.min(call.after.log.len().saturating_sub(1)),
+        place: None,
+    })
 }
 
 /// The checks notice a late timer just before the calls of that moment.

@@ -1,6 +1,13 @@
 //! What a student implements.
 
+use std::cell::Cell;
+
 use crate::{Host, Message, ReplicaId, Request, State};
+
+thread_local! {
+    /// Whether the default of [`Replica::on_compact`] has run.
+    pub(crate) static LACKS_ON_COMPACT: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Your Raft. Only one of these methods runs at a time, so you need no threads and no locks.
 pub trait Replica: 'static {
@@ -9,7 +16,7 @@ pub trait Replica: 'static {
     where
         Self: Sized;
 
-    /// The report, the picture and the last step's checks read this after each call.
+    /// The report, the picture and the checks read this after each call.
     fn state(&self) -> &State;
 
     /// The timer of [`Host::set_timer_ms`] has fired.
@@ -20,4 +27,11 @@ pub trait Replica: 'static {
 
     /// A client asks for a get or a put.
     fn on_request(&mut self, request: Request);
+
+    /// Replace the entries that you have applied with a snapshot. Only step 7 calls this.
+    ///
+    /// Code for the first six steps need not have this method. Step 7 is then not run.
+    fn on_compact(&mut self) {
+        LACKS_ON_COMPACT.set(true);
+    }
 }

@@ -1,4 +1,4 @@
-//! The form of a rule in `rules.rs`, and the titles that only those rules have.
+//! The form of a rule in `rules`, and the titles that only those rules have.
 
 use crate::past::{CallMoment, Past};
 use crate::process::Call;
@@ -47,6 +47,11 @@ pub(crate) enum NewTitle {
     ElectionPostponed,
     NoTimer,
     NeedlessStepDown,
+    NotCompacted,
+    SnapshotNotRestored,
+    SnapshotNotInstalled,
+    SnapshotNotSent,
+    SnapshotSentAgain,
 }
 
 impl NewTitle {
@@ -60,6 +65,11 @@ impl NewTitle {
             Self::ElectionPostponed => "Election postponed",
             Self::NoTimer => "No timer",
             Self::NeedlessStepDown => "Needless step down",
+            Self::NotCompacted => "Log not compacted",
+            Self::SnapshotNotRestored => "Snapshot not restored",
+            Self::SnapshotNotInstalled => "Snapshot not installed",
+            Self::SnapshotNotSent => "Snapshot not sent",
+            Self::SnapshotSentAgain => "Snapshot sent again",
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::figure_2::name;
 use crate::past::Past;
 use crate::process::{Call, Input, Process, Start};
 use crate::scope::Scope;
-use crate::{Role, advice, wire, words};
+use crate::{Role, Step, advice, rules, snapshot_causes, snapshot_schedules, wire, words};
 
 #[derive(Clone)]
 pub(crate) struct Mistake {
@@ -48,7 +48,7 @@ pub(crate) struct Run {
     pub outcome: TrialOutcome,
     /// The call in which the checks made their first finding.
     failed_call: Option<usize>,
-    /// The rule of `rules.rs` that has ended the run.
+    /// The rule of `rules` that has ended the run.
     pub broken_rule: Option<Mistake>,
 }
 
@@ -73,6 +73,7 @@ impl Run {
         let replicas = trial.run.observer.names.replicas.len();
         let mut processes = Process::all(start, replicas);
         let mut pasts = vec![Past::new(replicas); replicas];
+        let mut is_compaction_due = vec![false; replicas];
         let outcome = TrialOutcome::default();
         let mut run =
             Self { job, replicas, calls: Vec::new(), outcome, failed_call: None, broken_rule: None };
@@ -81,21 +82,40 @@ impl Run {
             && let Some(next) = trial.next()
         {
             let ProcessCall::Step { process, now, datagram, seed } = next else { continue };
+            let id = usize::from(process);
             let input = match (seed, datagram) {
                 (Some(seed), _) => Input::Start { seed },
                 (None, Some(datagram)) => wire::read(&datagram),
+                (None, None) if is_compaction_due[id] => Input::Compact,
                 (None, None) => Input::Timeout,
             };
 
+            let excuses_panic = scope.excuses_panic(&input);
+            let mut call = processes[id].call(now, input, excuses_panic);
+            if scope.step == Step::Snapshot {
+                // Messages of the same moment arrive before the replica wakes up to compact.
+                let is_still_due =
+                    is_compaction_due[id] && !call.is_start() && !matches!(call.input, Input::Compact);
+                is_compaction_due[id] =
+                    is_still_due || snapshot_schedules::makes_compaction_due(&call, run.job.plan.setup.seed);
+                call.is_compaction_due = is_compaction_due[id];
+            }
+
             let nth = run.calls.len();
-            run.calls.push(processes[usize::from(process)].call(now, input));
+            run.calls.push(call);
             if run.calls[nth].panic.is_some() {
                 break;
             }
 
             let had_finding = trial.run.observer.first_finding().is_some();
             if !had_finding {
-                run.broken_rule = run.check_call(nth, scope, &mut pasts[usize::from(process)]);
+                run.broken_rule = run.check_call(nth, scope, &mut pasts[id]);
+            }
+            if run.broken_rule.is_some() && run.calls[nth].excused_panic.is_some() {
+                // The panic has kept the replica from doing what this step asks of the call.
+                let call = &mut run.calls[nth];
+                (call.panic, run.broken_rule) = (call.excused_panic.take(), None);
+                break;
             }
             if let Some(mistake) = &run.broken_rule {
                 // The search knows none of these rules. It shrinks the run as it would for a program's error.
@@ -117,7 +137,7 @@ impl Run {
         }
         if trial.plan.purpose == Purpose::Baseline {
             // For other languages the search guesses where the state is. Here the types say it.
-            run.outcome.baseline = Some(baseline_of_figure_2());
+            run.outcome.baseline = Some(baseline_of_figure_2(scope.step == Step::Snapshot));
         }
         run
     }
@@ -128,7 +148,7 @@ impl Run {
         let broken = scope.broken_rule(call, past);
         past.end(nth, call);
 
-        let broken = broken?;
+        let broken = broken.or_else(|| rules::request_inside_snapshot_is_accepted(&self.calls).err())?;
         let text = format!("{} {}", name(call.replica), broken.text);
         let mut mistake = self.in_call(broken.earlier.map_or(nth, |earlier| earlier.nth), broken.title, text);
         mistake.needs_background = true;
@@ -142,8 +162,21 @@ impl Run {
             };
             mistake.text = format!("{} {advice}", mistake.text);
             mistake.cause = causes.first().filter(|_| causes.len() == 1).map(|cause| cause.call);
+        } else if mistake.is_one_of(&[
+            Title::ApplyOutOfOrder,
+            Title::AppliedWithoutMajority,
+            Title::LateApply,
+        ]) {
+            self.add_cause(&mut mistake, snapshot_causes::of_wrong_apply(&self.calls));
         }
         Some(mistake)
+    }
+
+    fn add_cause(&self, mistake: &mut Mistake, cause: Option<Cause>) {
+        if let Some(cause) = cause {
+            mistake.text = format!("{} {}", mistake.text, self.explanation(&cause));
+            (mistake.cause, mistake.needs_background) = (Some(cause.call), false);
+        }
     }
 
     /// How long the run takes, counted in the time for one sent entry. A clock would make reports differ between machines.
@@ -167,10 +200,15 @@ impl Run {
             && let Some(panic) = &call.panic
         {
             let mut mistake = self.in_call(self.calls.len() - 1, "Panic", words::panic(call, panic));
-            if let Some(hint) = causes::hint_for_panic(&self.calls, panic) {
+            mistake.needs_background = true;
+
+            let cause = snapshot_causes::of_panic(&self.calls, panic);
+            let hint = snapshot_causes::hint_for_panic(call, panic)
+                .or_else(|| causes::hint_for_panic(&self.calls, panic).map(String::from));
+            if let Some(hint) = hint.filter(|_| cause.is_none()) {
                 mistake.text = format!("{} {hint}", mistake.text);
             }
-            mistake.needs_background = true;
+            self.add_cause(&mut mistake, cause);
             return Some(mistake);
         }
         if self.outcome.is_slow {

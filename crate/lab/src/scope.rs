@@ -5,7 +5,7 @@ use crate::past::Past;
 use crate::process::{Call, Input};
 use crate::rule::Broken;
 use crate::rules::RULES;
-use crate::{Message, Step};
+use crate::{Message, Step, advice};
 
 #[derive(Clone)]
 pub(crate) struct Scope {
@@ -32,16 +32,32 @@ impl Scope {
         step <= self.step || self.later.contains(&step)
     }
 
+    /// Whether only a later step is about this input, so that the run goes on after a panic.
+    pub(crate) fn excuses_panic(&self, input: &Input) -> bool {
+        let step = match input {
+            // Step 3 needs only the response's term, and the rules still check that it was adopted.
+            Input::Message(_, Message::AppendEntriesResponse(_)) => Step::Commit,
+            _ => step_of_input(input),
+        };
+        step > self.step
+    }
+
     /// The first rule that this call breaks.
     pub(crate) fn broken_rule(&self, call: &Call, past: &Past) -> Option<Broken> {
         // "No response" says more about such a call, whose method is probably still empty.
-        if !self.has(step_of_input(&call.input)) || call.lacks_response() {
+        // Step 7 has its own rule for that.
+        let is_unanswered = call.lacks_response() && self.step < Step::Snapshot;
+        if !self.has(step_of_input(&call.input)) || is_unanswered {
             return None;
         }
 
         RULES.iter().filter(|(step, _)| self.has(*step)).find_map(|&(step, rule)| {
             let is_excused = self.allows_omissions || step.max(step_of_input(&call.input)) > self.step;
-            rule(call, past).err().filter(|broken| !(broken.is_omission && is_excused))
+            let mut broken = rule(call, past).err().filter(|broken| !(broken.is_omission && is_excused))?;
+            if step < Step::Snapshot {
+                broken.text += &advice::on_positions(call, broken.title).unwrap_or_default();
+            }
+            Some(broken)
         })
     }
 }
@@ -51,6 +67,10 @@ fn step_of_input(input: &Input) -> Step {
     match input {
         Input::Start { .. } | Input::Message(_, Message::RequestVote(_)) => Step::Vote,
         Input::Message(_, Message::AppendEntries(_)) => Step::Append,
+        Input::Compact
+        | Input::Message(_, Message::InstallSnapshot(_) | Message::InstallSnapshotResponse(_)) => {
+            Step::Snapshot
+        }
         Input::Timeout | Input::Message(..) => Step::Election,
         Input::Request(_) => Step::Commit,
     }

@@ -27,6 +27,9 @@ pub(crate) fn changed_by(call: &Call) -> Option<Output> {
     if old.is_none_or(|old| old.store != new.store) {
         changes.push(store(new));
     }
+    if old.map_or(new.snapshot.last_included_index > 0, |old| old.snapshot != new.snapshot) {
+        changes.push(variable("snapshot", format!("{:?}", new.snapshot)));
+    }
     Some(Output::Variables { changes, place: None })
 }
 

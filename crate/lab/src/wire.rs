@@ -3,14 +3,14 @@
 //! Datagrams are written as text. Building a JSON value for each would take a fifth of a run's time.
 
 use playground_programs::engine::process::{Output, ProcessStep, SourceLocation};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::figure_2::name;
 use crate::host::{Effect, Line, Saved};
 use crate::process::{Call, Input};
 use crate::{
-    AppendEntries, AppendEntriesResponse, Command, Entry, Message, ReplicaId, Request, RequestVote,
-    RequestVoteResponse, Role, variables,
+    AppendEntries, AppendEntriesResponse, Command, Entry, InstallSnapshot, InstallSnapshotResponse, Message,
+    ReplicaId, Request, RequestVote, RequestVoteResponse, Role, Snapshot, variables,
 };
 
 const NOBODY: &str = "FFFF";
@@ -57,13 +57,38 @@ pub(crate) fn step(call: &Call, with_variables: bool) -> ProcessStep {
         });
     }
 
-    let wake = call.timer.map(|timer| timer.set_at as f64 + timer.ms as f64 * 1000.0);
+    if let Some((leader, response)) = response_cut_off(call) {
+        let fields = write_message(call.replica, &response.into());
+        output.push(Output::Send {
+            datagram: datagram(call, &name(leader), &own_leader, &fields),
+            place: None,
+        });
+    }
+
+    let timeout = call.timer.map(|timer| timer.set_at as f64 + timer.ms as f64 * 1000.0);
+    let wake = if call.is_compaction_due { Some(call.at as f64) } else { timeout };
     ProcessStep { wake, output, work: None }
+}
+
+/// The checks learn a log from the responses, and need it to judge votes. So if a replica takes entries, and panics
+/// before it responds, the lab responds for it.
+fn response_cut_off(call: &Call) -> Option<(ReplicaId, AppendEntriesResponse)> {
+    let request = call.append_entries().filter(|_| call.excused_panic.is_some() && call.lacks_response())?;
+    let (old, new) = (&call.before, &call.after);
+
+    let has_entries = new.log.get(request.prev_log_index + 1..)?.starts_with(&request.entries);
+    let response = AppendEntriesResponse {
+        term: new.current_term,
+        success: true,
+        match_index: request.prev_log_index + request.entries.len(),
+        commit_index: new.commit_index,
+    };
+    call.current_leader().filter(|_| has_entries && old.log != new.log).map(|leader| (leader, response))
 }
 
 /// Saving a new term must not count for the vote or the entries that follow in the same call.
 fn is_complete(saved: &Saved, call: &Call) -> bool {
-    let mut needed = Saved::of(&call.after);
+    let mut needed = Saved::of(&call.kept_after);
 
     // No message promises such a vote, so a crash may lose it.
     if call.notes_leader_as_vote() && saved.voted_for.is_none() {
@@ -103,6 +128,17 @@ fn write_message(sender: ReplicaId, message: &Message) -> String {
             );
             if *success { format!(r#"{fields},"matchIndex":{match_index}"#) } else { fields }
         }
+        Message::InstallSnapshot(InstallSnapshot { term, snapshot }) => {
+            let Snapshot { last_included_index, last_included_term, store } = snapshot;
+            let head = format!(r#""type":"InstallSnapshot","term":{term},"leaderId":"{}""#, name(sender));
+            let last = format!(
+                r#""lastIncludedIndex":{last_included_index},"lastIncludedTerm":{last_included_term}"#
+            );
+            format!(r#"{head},{last},"data":{}"#, json!(store))
+        }
+        Message::InstallSnapshotResponse(InstallSnapshotResponse { term, success, match_index }) => format!(
+            r#""type":"InstallSnapshotResponse","term":{term},"success":{success},"matchIndex":{match_index}"#
+        ),
     }
 }
 
@@ -143,6 +179,19 @@ pub(crate) fn read(datagram: &str) -> Input {
             success: fields["success"] == true,
             match_index: number("matchIndex") as usize,
             commit_index: number("rejectHint") as usize,
+        }),
+        "InstallSnapshot" => Message::from(InstallSnapshot {
+            term,
+            snapshot: Snapshot {
+                last_included_index: number("lastIncludedIndex") as usize,
+                last_included_term: number("lastIncludedTerm"),
+                store: serde_json::from_value(fields["data"].clone()).unwrap_or_default(),
+            },
+        }),
+        "InstallSnapshotResponse" => Message::from(InstallSnapshotResponse {
+            term,
+            success: fields["success"] == true,
+            match_index: number("matchIndex") as usize,
         }),
         op => {
             let (command, id) = (read_command(op, &fields), text(&fields, "MID").into());

@@ -7,7 +7,8 @@ use crate::host::{Effect, Line, Saved};
 use crate::past::Past;
 use crate::platform::Panic;
 use crate::process::{Call, Input, Timer};
-use crate::{AppendEntries, Command, Entry, Message, State};
+use crate::whole_log::store_of;
+use crate::{AppendEntries, Entry, Message, Snapshot, State};
 
 /// A longer list of entries shows only its last terms.
 const MAX_TERMS: usize = 6;
@@ -58,15 +59,9 @@ pub(crate) fn acknowledgements(past: &Past) -> String {
 /// A key whose value after the call is not the one that the log gives up to this index.
 pub(crate) fn wrong_key(call: &Call, index: usize) -> String {
     let state = &call.after;
-    let mut right = BTreeMap::new();
-    for entry in state.log.iter().take(index.saturating_add(1)) {
-        if let Command::Put { key, value } = &entry.command {
-            right.insert(key.clone(), value.clone());
-        }
-    }
+    let right = store_of(&state.log[..state.log.len().min(index.saturating_add(1))]);
 
-    let differs = |key: &&String| right.get(*key) != state.store.get(*key);
-    let Some(key) = right.keys().chain(state.store.keys()).find(differs) else {
+    let Some(key) = differing_key(&right, &state.store) else {
         return "it has changed without a new entry to apply".into();
     };
 
@@ -76,22 +71,33 @@ pub(crate) fn wrong_key(call: &Call, index: usize) -> String {
     format!("{key:?} {what}, but its log up to index {index} gives {:?}", right.get(key))
 }
 
+type Store = BTreeMap<String, String>;
+
+fn differing_key<'a>(one: &'a Store, other: &'a Store) -> Option<&'a String> {
+    one.keys().chain(other.keys()).find(|key| one.get(*key) != other.get(*key))
+}
+
+/// One key in which two stores differ. Each comes after the words for it.
+pub(crate) fn difference(name: &str, store: &Store, other_name: &str, other: &Store) -> String {
+    let key = differing_key(store, other).expect("the stores differ");
+    format!("{key:?} is {:?} in {name}, and {:?} in {other_name}", store.get(key), other.get(key))
+}
+
 pub(crate) fn panic(call: &Call, panic: &Panic) -> String {
-    const ON_TODO: &str = "Every step delivers all kinds of messages, timeouts and requests, so leave a later step's \
+    const ON_TODO: &str = "This step needs that call to finish. If the line belongs to a later step, leave its \
         method empty instead of writing todo!().";
 
     let what = format!("{} panics in {}", name(call.replica), method(&call.input));
     let place = panic.line.as_deref().map_or_default(place_of_panic);
     match panic.message.as_deref().and_then(|message| message.lines().next()) {
         Some(message)
-            if message.starts_with("not yet implemented") || message.starts_with("not implemented") =>
+            if call.panic.is_some()
+                && (message.starts_with("not yet implemented") || message.starts_with("not implemented")) =>
         {
             format!("{what}: {message}{place}. {ON_TODO}")
         }
         Some(message) => format!("{what}: {}{place}.", message.trim_end_matches('.')),
-        None => format!(
-            "{what}{place}. The test's output has the panic's message. If that is a todo!() in a later step's method, leave the method empty."
-        ),
+        None => format!("{what}{place}."),
     }
 }
 
@@ -126,6 +132,7 @@ pub(crate) fn method(input: &Input) -> &'static str {
         Input::Timeout => "on_timeout",
         Input::Message(..) => "on_message",
         Input::Request(_) => "on_request",
+        Input::Compact => "on_compact",
     }
 }
 
@@ -135,6 +142,7 @@ pub(crate) fn input(input: &Input, fired: Option<Timer>) -> String {
         (Input::Start { .. }, _) => "starts with what it has saved".into(),
         (Input::Timeout, Some(fired)) => format!("times out: its timer was {}", timer(fired)),
         (Input::Timeout, None) => "times out".into(),
+        (Input::Compact, _) => "is told to compact its log".into(),
         (Input::Message(from, got), _) => format!("gets from {}: {}", name(*from), message(got)),
         (Input::Request(request), _) => format!("gets from client {}: {:?}", request.client, request.command),
     }
@@ -158,9 +166,13 @@ pub(crate) fn effect(group: &[&(Effect, Line)]) -> String {
         Effect::Redirect(request, leader) => {
             format!("redirects the {:?} of client {} to {leader:?}", request.command, request.client)
         }
-        Effect::Save(Saved { current_term, voted_for, last_index, .. }) => {
+        Effect::Save(Saved { current_term, voted_for, snapshot, last_index, .. }) => {
+            let snapshot = match snapshot.last_included_index {
+                0 => String::new(),
+                index => format!("a snapshot up to index {index}, "),
+            };
             format!(
-                "saves current_term: {current_term}, voted_for: {voted_for:?}, and its log up to index {last_index}"
+                "saves current_term: {current_term}, voted_for: {voted_for:?}, {snapshot}and its log up to index {last_index}"
             )
         }
         Effect::SetTimer(ms) => format!("sets its timer to {ms} ms"),
@@ -174,6 +186,8 @@ fn message(message: &Message) -> String {
         Message::RequestVote(request) => format!("{request:?}"),
         Message::RequestVoteResponse(response) => format!("{response:?}"),
         Message::AppendEntriesResponse(response) => format!("{response:?}"),
+        Message::InstallSnapshot(request) => format!("{request:?}"),
+        Message::InstallSnapshotResponse(response) => format!("{response:?}"),
         Message::AppendEntries(AppendEntries {
             term,
             prev_log_index,
@@ -190,7 +204,7 @@ fn message(message: &Message) -> String {
     }
 }
 
-/// All fields but the log and the store.
+/// All fields but the log, the snapshot and the store.
 pub(crate) fn fields(state: &State) -> [String; 5] {
     [
         format!("role: {:?}", state.role),
@@ -201,12 +215,34 @@ pub(crate) fn fields(state: &State) -> [String; 5] {
     ]
 }
 
-pub(crate) fn entries(log: &[Entry]) -> String {
-    match log.split_first() {
-        Some((Entry { term: 0, .. }, [])) => "only the placeholder at index 0".into(),
-        Some((Entry { term: 0, .. }, entries)) => indexes_and_terms(0, entries),
-        _ => format!("{} entries, and no placeholder at index 0", log.len()),
+/// The log as the replica keeps it, and its snapshot if it has one.
+pub(crate) fn log(state: &State) -> String {
+    let Snapshot { last_included_index: index, last_included_term: term, .. } = state.snapshot;
+    let entries = match state.log.split_first() {
+        Some((placeholder, entries)) if placeholder.term == term => after_placeholder(index, entries),
+        Some((placeholder, entries)) if index > 0 => {
+            format!("log[0] of term {}, then {}", placeholder.term, indexes_and_terms(index, entries))
+        }
+        _ => format!("{} entries, and no placeholder at index {index}", state.log.len()),
+    };
+
+    if index == 0 {
+        return entries;
     }
+    format!("{entries}, after a snapshot up to index {index} of term {term}")
+}
+
+/// The part of a whole log that the snapshot does not cover.
+pub(crate) fn entries_after(snapshot: &Snapshot, whole_log: &[Entry]) -> String {
+    let index = snapshot.last_included_index;
+    after_placeholder(index, whole_log.get(index.saturating_add(1)..).unwrap_or_default())
+}
+
+fn after_placeholder(index: usize, entries: &[Entry]) -> String {
+    if entries.is_empty() {
+        return format!("only the placeholder at index {index}");
+    }
+    indexes_and_terms(index, entries)
 }
 
 /// Entries that follow the index `previous`, as in `[index 1 to 3 of term 1, index 4 of term 2]`.

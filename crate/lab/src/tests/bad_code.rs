@@ -43,7 +43,7 @@ fn an_unknown_peer_is_named() {
         raft.host.send(5, ANY_MESSAGE);
         None
     });
-    assert_fails(Step::Vote, &["replica 0 redirects to 7"], |raft, input| {
+    assert_fails(Step::Commit, &["replica 0 redirects to 7"], |raft, input| {
         let Input::Request(request) = input else { return Some(input) };
         raft.host.redirect(request, Some(7));
         None
@@ -73,7 +73,7 @@ fn endless_sending_between_replicas_ends() {
 
 #[test]
 fn a_timer_of_zero_cannot_stop_the_time() {
-    assert_fails(Step::Vote, &["keeps setting a timer of 0 ms"], |raft, input| {
+    assert_fails(Step::Election, &["keeps setting a timer of 0 ms"], |raft, input| {
         let Input::Timeout = input else { return Some(input) };
         raft.host.set_timer_ms(0);
         None

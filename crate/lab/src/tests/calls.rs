@@ -1,7 +1,6 @@
 //! Mistakes that only the state shows, each in the call that makes it.
 
-use super::{Change, assert_fails, assert_passes, deliver, failure, run};
-use crate::host::{EFFECTS, Effect};
+use super::{Change, assert_fails, assert_passes, change_messages, deliver, failure, run};
 use crate::process::Input;
 use crate::search::OtherPanic;
 use crate::{AppendEntries, AppendEntriesResponse, Command, Entry, Message, RequestVoteResponse, Role, Step};
@@ -105,17 +104,19 @@ fn an_unchecked_heartbeat_is_graver_than_its_missed_commit() {
 #[test]
 fn a_wrong_request_is_reported_in_place_of_the_later_panic() {
     let change: Change = |raft, input| {
+        if let Input::Message(_, Message::RequestVote(_)) = input {
+            assert_ne!(raft.next_index.get(&1), Some(&99), "the consequence");
+        }
         if !matches!(input, Input::Timeout) || raft.state.role != Role::Leader {
             return Some(input);
         }
-        assert_ne!(raft.next_index[&1], 99, "the consequence");
 
         let term = raft.state.current_term;
         let entries = vec![Entry::new(term, Command::NoOp)];
         raft.host
             .send(1, AppendEntries { term, prev_log_index: 0, prev_log_term: 0, entries, leader_commit: 0 });
         raft.next_index.insert(1, 99);
-        raft.host.set_timer_ms(0);
+        raft.host.set_timer_ms(150);
         None
     };
     assert_fails(Step::Vote, &["Wrong entries", "not the ones after prev_log_index 0"], change);
@@ -235,11 +236,9 @@ fn a_broken_rule_names_the_restart_before_it() {
 fn entries_are_sent_with_the_current_term() {
     assert_fails(Step::Election, &["Wrong entries", "but that entry has term"], |raft, input| {
         deliver(raft, input);
-        EFFECTS.with_borrow_mut(|effects| {
-            for (effect, _) in effects.as_mut().unwrap() {
-                if let Effect::Send(_, Message::AppendEntries(request)) = effect {
-                    request.entries.iter_mut().for_each(|entry| entry.term = request.term);
-                }
+        change_messages(|message| {
+            if let Message::AppendEntries(request) = message {
+                request.entries.iter_mut().for_each(|entry| entry.term = request.term);
             }
         });
         None

@@ -79,6 +79,17 @@ fn five_replicas_elect_commit_lose_their_leader_and_recover() {
 }
 
 #[test]
+fn a_follower_catches_up_with_a_snapshot() {
+    let calls = calls_of(Step::Snapshot, SOLUTION);
+    let install = calls.iter().find(|call| call.install_snapshot().is_some()).unwrap();
+    assert!(install.after.store.contains_key("y") && !install.before.store.contains_key("y"));
+
+    let example = example::of(Step::Snapshot, &start_with(SOLUTION)).unwrap();
+    let shown = format!(r#""snapshot":{},"type":"log""#, install.after.snapshot.last_included_index);
+    assert!(playback::of_example(Step::Snapshot, &example).contains(&shown));
+}
+
+#[test]
 fn a_replica_that_never_gets_its_role_still_has_a_run() {
     let never_times_out: Change = |_, input| (!matches!(input, Input::Timeout)).then_some(input);
     let calls = calls_of(Step::Commit, never_times_out);

@@ -25,7 +25,7 @@ pub fn assert_well_formed(step: Step, report: &str, playback: &str) {
     let members = header["members"].as_array().unwrap();
     assert_eq!(
         header["yours"].as_array().unwrap()[..],
-        members[..if step == Step::Cluster { members.len() } else { 1 }]
+        members[..if step.is_among_ours() { 1 } else { members.len() }]
     );
 
     let violations = Vec::from_iter(events.iter().filter(|event| event["type"] == "violation"));

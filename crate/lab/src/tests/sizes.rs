@@ -62,7 +62,8 @@ fn a_candidate_waits_for_three_votes_of_three() {
 
 #[test]
 fn every_schedule_leaves_a_majority_up() {
-    for schedule in [Step::Commit, Step::Crash, Step::Cluster].map(|step| step.smaller_clusters(200)).concat()
+    for schedule in
+        [Step::Commit, Step::Crash, Step::Cluster].map(|step| step.further_schedules(200)).concat()
     {
         let mut down = NodeSet::default();
         for timed in &schedule.script {

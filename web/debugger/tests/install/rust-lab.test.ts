@@ -10,7 +10,7 @@ const STARTER = readLab('starter/src/lib.rs');
 const SOLUTION = readLab('src/tests/solution.rs');
 
 /** Somebody may be writing their own Raft in this checkout. */
-const HAS_BEGUN = STARTER.match(/\{\s+\/\/ TODO\s+(false\s+)?\}/g)?.length !== 12;
+const HAS_BEGUN = STARTER.match(/\{\s+\/\/ TODO\s+(false\s+)?\}/g)?.length !== 15;
 
 const ENV = { CARGO_TARGET_DIR: join(TARGET, 'install/rust-lab') };
 const cargo = (step: string) => run('cargo', ['test', step], ENV);
@@ -41,7 +41,7 @@ test.skipIf(HAS_BEGUN)('the new starter compiles without a warning, and shows on
 
   expect(output).not.toContain('warning');
   expect(output.match(/^No response: /gm)).toHaveLength(1);
-  expect(output).toContain('0 passed; 6 failed');
+  expect(output).toContain('0 passed; 7 failed');
 });
 
 test('both runners write the same playback for a bug, and replace it after the fix', async () => {
@@ -69,9 +69,17 @@ test('a panic in WebAssembly gets its report and its playback', async () => {
   write(SOLUTION.replace('self.state.voted_for = None;', 'panic!("my own words");'));
   const output = await wasmPack('step_1').catch(String);
 
-  expect(output).toContain('my own words');
-  expect(output).toMatch(/Panic: 0000 panics in on_message \(src.lib\.rs:\d+\)/);
+  expect(output).toMatch(/Panic: 0000 panics in on_message: my own words \(src.lib\.rs:\d+\)/);
   expect(existsSync(join(folder, 'failed-step-1.jsonl'))).toBe(true);
+});
+
+test('in WebAssembly, a todo!() in step 4 costs no earlier step, and step 7 passes', async () => {
+  write(SOLUTION.replace('self.advance_commit();', 'todo!();'));
+  expect(await wasmPack('step_3')).toMatch(/not yet implemented.*step 3 went on.*1 passed/s);
+
+  write(SOLUTION);
+  expect(await wasmPack('step_7')).toContain('1 passed');
+  expect(readFileSync(join(folder, 'passed-step-7.jsonl'), 'utf8')).toContain('InstallSnapshot');
 });
 
 test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our tests', async () => {
@@ -86,6 +94,8 @@ test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our 
     'ed.zip': '',
     'Fay_7_assignsubmission_file/lib.rs': STARTER,
     'gil.rs': inAdoptTerm('std::hint::black_box(vec![1_u8; 1 << 60]);'),
+    'hal.rs': SOLUTION.replace(/fn on_compact\(.*?\n {4}\}/s, ''),
+    'ida.rs': readLab('src/bin/grade/starter/lib-of-six-steps.txt'),
   };
   const grade = async (name: string, sources: Record<string, string>, seconds: string) => {
     for (const [file, text] of Object.entries(sources)) {
@@ -112,17 +122,19 @@ test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our 
   };
 
   expect(await grade('class', files, '600')).toEqual([
-    expect.stringContaining(`"'=ann",${'passed,'.repeat(6)}"","","'=ann/src/lib.rs",6,""`),
-    expect.stringMatching(`^"Fay",${'not run,'.repeat(6)}"No source",.*untouched starter.*,,"7"$`),
-    expect.stringMatching(`^"bo",${'failed,'.repeat(6)}"No response".*,0,""$`),
-    expect.stringMatching(`^"cy",${'not run,'.repeat(6)}"Does not compile","src/lib.rs:1: .*,,""$`),
+    expect.stringContaining(`"'=ann",${'passed,'.repeat(6)}"","","'=ann/src/lib.rs",7,"",passed`),
+    expect.stringMatching(`^"Fay",${'not run,'.repeat(6)}"No source",.*untouched starter.*,,"7",not run$`),
+    expect.stringMatching(`^"bo",${'failed,'.repeat(6)}"No response".*,0,"",failed$`),
+    expect.stringMatching(`^"cy",${'not run,'.repeat(6)}"Does not compile","src/lib.rs:1: .*,,"",not run$`),
     expect.stringContaining(`"di",${'failed,'.repeat(6)}"No report"`),
-    expect.stringMatching(`^"ed",${'not run,'.repeat(6)}"No source","Unpack ed.zip.*,,""$`),
-    expect.stringMatching(`^"gil",${'failed,'.repeat(6)}"Out of memory".*,0,""$`),
+    expect.stringMatching(`^"ed",${'not run,'.repeat(6)}"No source","Unpack ed.zip.*,,"",not run$`),
+    expect.stringMatching(`^"gil",${'failed,'.repeat(6)}"Out of memory".*,0,"",failed$`),
+    `"hal",${'passed,'.repeat(6)}"","","hal.rs",6,"",not run`,
+    expect.stringMatching(`^"ida",${'not run,'.repeat(6)}"No source",.*untouched starter`),
   ]);
 
   expect(await grade('endless', { 'flo.rs': inAdoptTerm('loop {}'), 'gus.rs': '' }, '1')).toEqual([
-    expect.stringMatching(`^"flo",timed out,${'not run,'.repeat(5)}"Time limit".*,0,""$`),
+    expect.stringMatching(`^"flo",timed out,${'not run,'.repeat(5)}"Time limit".*,0,"",not run$`),
     expect.stringContaining(`"gus",${'not run,'.repeat(6)}"Does not compile"`),
   ]);
 });

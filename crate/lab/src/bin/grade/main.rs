@@ -1,4 +1,4 @@
-//! Grades a class: runs our six tests on each student's source, and writes a CSV file.
+//! Grades a class: runs our seven tests on each student's source, and writes a CSV file.
 
 mod class;
 mod project;

@@ -27,6 +27,9 @@ fn watched_check<R: playground_lab::Replica>(step: Step) {
 }
 ";
 
+/// How step 7 begins its report for code that was written for six steps.
+const NOT_RUN: &str = "Step 7 was not run";
+
 /// SIGHUP, SIGINT and SIGTERM come from a person or from a shutdown, and never from a student's mistake.
 const INTERRUPTIONS: [i32; 3] = [1, 2, 15];
 
@@ -116,7 +119,7 @@ impl Grader {
             // Code that calls `process::exit(0)` ends with success too.
             if ended.status.success() && ended.output.contains("test result: ok. 1 passed") {
                 row.steps[step - 1] = StepResult::Passed;
-            } else {
+            } else if !ended.errors.lines().any(|line| line.starts_with(NOT_RUN)) {
                 row.steps[step - 1] = StepResult::Failed;
                 row.problem.get_or_insert_with(|| project.report(step, &ended));
             }

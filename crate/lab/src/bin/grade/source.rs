@@ -114,7 +114,10 @@ impl RustFile<'_> {
     /// An editor or Git may have changed the line ends, or added a byte order mark.
     fn is_starter(&self) -> bool {
         let code = String::from_utf8_lossy(&self.code);
-        code.trim_start_matches('\u{feff}').split_whitespace().eq(starter::SOURCE.split_whitespace())
+        let words = code.trim_start_matches('\u{feff}').split_whitespace();
+        [starter::SOURCE, starter::SOURCE_OF_SIX_STEPS]
+            .iter()
+            .any(|source| words.clone().eq(source.split_whitespace()))
     }
 
     fn has_replica(&self) -> bool {

@@ -5,7 +5,10 @@ use regex_lite::Regex;
 use crate::class::Student;
 use crate::uploads::Owner;
 
-pub const STEPS: usize = 6;
+pub const STEPS: usize = 7;
+
+/// The later steps' columns come last, so that a teacher's formulas still find the others.
+const FIRST_STEPS: usize = 6;
 
 /// Excel only reads a CSV file as UTF-8 if it begins with this.
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -72,9 +75,14 @@ impl Row {
 
     /// One line for the terminal.
     pub fn summary(&self) -> String {
+        // Code for six steps is not asked for the seventh.
+        let is_for_first_steps =
+            self.steps[FIRST_STEPS] == StepResult::NotRun && !self.steps.contains(&StepResult::TimedOut);
+        let steps = if is_for_first_steps { FIRST_STEPS } else { STEPS };
+
         let outcome = match (self.passed(), &self.problem) {
-            (Some(passed), None) => format!("{passed} of {STEPS} steps passed"),
-            (Some(passed), Some(problem)) => format!("{passed} of {STEPS} steps passed ({})", problem.title),
+            (Some(passed), None) => format!("{passed} of {steps} steps passed"),
+            (Some(passed), Some(problem)) => format!("{passed} of {steps} steps passed ({})", problem.title),
             (None, Some(problem)) => format!("{}: {}", problem.title, problem.details),
             (None, None) => "Not graded".into(),
         };
@@ -83,23 +91,28 @@ impl Row {
 }
 
 fn header() -> String {
-    let steps = String::from_iter((1..=STEPS).map(|step| format!("step {step},")));
-    format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id\r\n")
+    let steps = String::from_iter((1..=FIRST_STEPS).map(|step| format!("step {step},")));
+    format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id,step 7\r\n")
 }
 
 /// Whether this is what [`csv`] writes. A spreadsheet that saves the file quotes its cells differently.
 pub fn is_unchanged(table: &str) -> bool {
     let text = r#""(?:[^"]|"")*""#;
+    let result = "(?:passed|failed|timed out|not run)";
     let row = format!(
-        r"^{text},((?:(?:passed|failed|timed out|not run),){{{STEPS}}}){text},{text},{text},(\d?),{text}\r\n"
+        r"^{text},((?:{result},){{{FIRST_STEPS}}}){text},{text},{text},(\d?),{text}((?:,{result})?)\r\n"
     );
     let row = Regex::new(&row).expect("the pattern is valid");
 
-    let Some(mut rest) = table.strip_prefix(&header()) else { return false };
+    let header_of_six_steps = header().replace(",step 7", "");
+    let Some(mut rest) = table.strip_prefix(&header()).or(table.strip_prefix(&header_of_six_steps)) else {
+        return false;
+    };
     while let Some(cells) = row.captures(rest) {
         // The teacher may have corrected a count, or filled in an empty one.
         let has_run = !cells[1].starts_with("not run");
-        let is_counted = has_run && cells[2] == cells[1].matches("passed").count().to_string();
+        let passed = cells[1].matches("passed").count() + cells[3].matches("passed").count();
+        let is_counted = has_run && cells[2] == passed.to_string();
         if !is_counted && !cells[2].is_empty() {
             return false;
         }
@@ -116,10 +129,12 @@ pub fn csv(rows: &[Row]) -> String {
         let (title, details) =
             problem.as_ref().map_or(("", ""), |problem| (&problem.title, &problem.details));
         let mut cells = vec![cell(&owner.name)];
-        cells.extend(steps.map(|result| result.text().into()));
+        let (first_steps, later_steps) = steps.split_at(FIRST_STEPS);
+        cells.extend(first_steps.iter().map(|result| result.text().into()));
         cells.extend([title, details, source].map(cell));
         cells.push(row.passed().map_or_default(|passed| passed.to_string()));
         cells.push(cell(&owner.platform_id));
+        cells.extend(later_steps.iter().map(|result| result.text().into()));
         text += &(cells.join(",") + "\r\n");
     }
     text
@@ -166,13 +181,31 @@ mod tests {
         for edited in [
             "Name,Grade\r\nAnn,5\r\n".into(),
             table.replace("platform id", "platform id,note"),
-            table.replace("\"7\"\r\n", "\"7\",late\r\n"),
-            table.replace(",6,", ",5,"),
+            table.replace(",passed\r\n", ",passed,late\r\n"),
+            table.replace(",7,", ",5,"),
             table.replace(",,", ",0,"),
             table.clone() + "Bo,by email\r\n",
         ] {
             assert!(!is_unchanged(&edited), "{edited}");
         }
+    }
+
+    #[test]
+    fn step_7_is_the_last_column_and_no_failure_for_code_without_it() {
+        let mut row = Row {
+            owner: Owner { name: "Ann".into(), platform_id: "12".into() },
+            source: "lib.rs".into(),
+            steps: [StepResult::Passed; STEPS],
+            problem: None,
+            is_graded: true,
+        };
+        row.steps[6] = StepResult::NotRun;
+        assert_eq!(row.summary(), "Ann: 6 of 6 steps passed");
+
+        let table = csv(&[row]);
+        assert!(table.contains("step 6,first report,details,source,steps passed,platform id,step 7\r\n"));
+        assert!(table.ends_with("passed,\"\",\"\",\"lib.rs\",6,\"12\",not run\r\n"));
+        assert!(is_unchanged(&table.replace(",step 7", "").replace(",not run", "")));
     }
 
     #[test]

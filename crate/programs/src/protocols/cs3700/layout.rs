@@ -82,7 +82,10 @@ impl Layout {
 }
 
 /// The layout of a program that is known to use the names of Figure 2, and to count its entries from 1.
-pub fn baseline_of_figure_2() -> Baseline {
+///
+/// With snapshots, a success may acknowledge only the entries that a snapshot covers. The monitor would take that for
+/// all entries of the request, so the caller has to check acknowledgements itself.
+pub fn baseline_of_figure_2(has_snapshots: bool) -> Baseline {
     let saying_yes =
         |name: &str, flag: &str| Signature { name: name.into(), flags: vec![(flag.into(), true)] };
     let votes = Votes {
@@ -101,7 +104,7 @@ pub fn baseline_of_figure_2() -> Baseline {
         first_key: 1,
         entry_term: Some(Field::Named("term".into())),
         votes: Some(votes),
-        appends: Some(appends),
+        appends: (!has_snapshots).then_some(appends),
         ..Layout::default()
     })
 }

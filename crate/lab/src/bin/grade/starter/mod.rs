@@ -2,6 +2,8 @@
 
 pub const MANIFEST: &str = include_str!("manifest.txt");
 pub const SOURCE: &str = include_str!("lib.txt");
+/// A class that began with six steps may submit that starter untouched.
+pub const SOURCE_OF_SIX_STEPS: &str = include_str!("lib-of-six-steps.txt");
 pub const TESTS: &str = include_str!("steps.txt");
 
 #[cfg(test)]
