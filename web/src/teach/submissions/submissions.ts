@@ -61,7 +61,7 @@ import { lastSharedVersion } from '../salts/shared-version';
 const TABLE_UPDATE_MS = 250;
 
 /** After an update, grading goes on for this many times as long as the update took. */
-const WAIT_PER_UPDATE = 10;
+const WAIT_PER_UPDATE = 20;
 
 const READ_BATCH = 100;
 const PROGRESS_STEP = 20;
@@ -412,7 +412,9 @@ export async function gradeAll(): Promise<void> {
   const { signal: cancel } = (cancelling = new AbortController());
   const judged: (Result | undefined)[] = [];
   let done = 0;
-  let nextUpdate = performance.now() + TABLE_UPDATE_MS;
+  const started = performance.now();
+  let wait = TABLE_UPDATE_MS;
+  let nextUpdate = started + wait;
   const show = (): void =>
     batch(() => {
       results.value = judged.filter((result) => result !== undefined);
@@ -428,7 +430,8 @@ export async function gradeAll(): Promise<void> {
     // The page computes and draws the table after this call, so only a later task can tell how long that took.
     setTimeout(() => {
       const ended = performance.now();
-      nextUpdate = ended + Math.max(TABLE_UPDATE_MS, WAIT_PER_UPDATE * (ended - began));
+      wait = Math.max(TABLE_UPDATE_MS, WAIT_PER_UPDATE * (ended - began));
+      nextUpdate = ended + wait;
     });
   }
 
@@ -459,7 +462,11 @@ export async function gradeAll(): Promise<void> {
       if (gradescope) result.gradescope = gradescope;
       judged[index] = saltProblem !== null && needsSalt(result) ? unsalted(result) : result;
       done += 1;
-      if (performance.now() >= nextUpdate) updateTable();
+
+      // The last result updates the table anyway, so an update shortly before it would only cost time.
+      const now = performance.now();
+      const timeLeft = ((now - started) / done) * (submissions.size - done);
+      if (now >= nextUpdate && timeLeft > wait) updateTable();
       else if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
     },
   };
