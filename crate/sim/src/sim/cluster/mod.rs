@@ -376,7 +376,9 @@ impl Cluster {
     /// Starts an event at `now`.
     #[inline]
     pub(super) fn begin(&mut self, now: Micros) {
-        debug_assert!(now >= self.now, "time runs forward: {now} ms comes after {} ms", self.now);
+        // This crate is compiled without debug assertions, and the page must not pay for the check.
+        #[cfg(not(target_arch = "wasm32"))]
+        assert!(now >= self.now, "time runs forward: {now} ms comes after {} ms", self.now);
         self.now = now;
         self.active_replica = None;
         self.active_sender = None;
