@@ -5,17 +5,19 @@ mod project;
 mod source;
 mod starter;
 mod table;
+mod table_file;
 mod uploads;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
-use std::{env, fs, io, thread};
+use std::{env, thread};
 
 use class::Student;
 use project::Grader;
 use table::Row;
+use table_file::TableFile;
 
 const USAGE: &str = "\
 Usage: cargo run -p playground-lab --bin grade -- FOLDER GRADES.csv --unsandboxed [--time-limit SECONDS]
@@ -74,21 +76,7 @@ fn read_options(arguments: &[PathBuf]) -> Result<Options, String> {
     }
 }
 
-/// The file may be a gradebook, or an earlier table with the teacher's own notes.
-fn check_replaceable(csv: &Path) -> Result<(), String> {
-    let shown = csv.display();
-    match fs::read(csv) {
-        Ok(bytes) if bytes.is_empty() || str::from_utf8(&bytes).is_ok_and(table::is_unchanged) => Ok(()),
-        Ok(_) => Err(format!(
-            "{shown} is not a table from this command, or it was edited since. Name a new file, or delete this one."
-        )),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(format!("Cannot read {shown}: {error}")),
-    }
-}
-
 fn grade_class(Options { folder, csv, time_limit }: &Options) -> Result<(), String> {
-    check_replaceable(csv)?;
     let students = class::read(folder)?;
     let count = students.len();
     eprintln!("Students in {}: {count}. Compiling the checks first.", folder.display());
@@ -97,9 +85,9 @@ fn grade_class(Options { folder, csv, time_limit }: &Options) -> Result<(), Stri
     let mut rows = Vec::from_iter(students.iter().map(Row::not_graded));
 
     // The file is written after each student, so that an interruption loses little.
-    let save = |rows: &[Row]| {
-        fs::write(csv, table::csv(rows)).map_err(|error| format!("Cannot write {}: {error}", csv.display()))
-    };
+    let cannot_write = |error| format!("Cannot write {}: {error}", csv.display());
+    let mut file = TableFile::new(csv);
+    let mut save = |rows: &[Row]| file.save(table::csv(rows)).map_err(cannot_write);
     save(&rows)?;
 
     let mut saved = Ok(());
@@ -111,6 +99,7 @@ fn grade_class(Options { folder, csv, time_limit }: &Options) -> Result<(), Stri
         saved = save(&rows);
     });
     saved?;
+    file.finish().map_err(cannot_write)?;
 
     eprintln!("The results are in {}.", csv.display());
     Ok(())

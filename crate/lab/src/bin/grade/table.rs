@@ -1,7 +1,5 @@
 //! One student's results, and the CSV file of them all.
 
-use regex_lite::Regex;
-
 use crate::class::Student;
 use crate::uploads::Owner;
 
@@ -95,32 +93,6 @@ fn header() -> String {
     format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id,step 7\r\n")
 }
 
-/// Whether this is what [`csv`] writes. A spreadsheet that saves the file quotes its cells differently.
-pub fn is_unchanged(table: &str) -> bool {
-    let text = r#""(?:[^"]|"")*""#;
-    let result = "(?:passed|failed|timed out|not run)";
-    let row = format!(
-        r"^{text},((?:{result},){{{FIRST_STEPS}}}){text},{text},{text},(\d?),{text}((?:,{result})?)\r\n"
-    );
-    let row = Regex::new(&row).expect("the pattern is valid");
-
-    let header_of_six_steps = header().replace(",step 7", "");
-    let Some(mut rest) = table.strip_prefix(&header()).or(table.strip_prefix(&header_of_six_steps)) else {
-        return false;
-    };
-    while let Some(cells) = row.captures(rest) {
-        // The teacher may have corrected a count, or filled in an empty one.
-        let has_run = !cells[1].starts_with("not run");
-        let passed = cells[1].matches("passed").count() + cells[3].matches("passed").count();
-        let is_counted = has_run && cells[2] == passed.to_string();
-        if !is_counted && !cells[2].is_empty() {
-            return false;
-        }
-        rest = &rest[cells[0].len()..];
-    }
-    rest.is_empty()
-}
-
 pub fn csv(rows: &[Row]) -> String {
     let mut text = header();
 
@@ -164,31 +136,7 @@ fn cell(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Owner, Problem, Row, STEPS, StepResult, cell, csv, is_unchanged};
-
-    #[test]
-    fn only_a_table_that_nobody_has_added_to_may_be_replaced() {
-        let row = |result, is_graded| Row {
-            owner: Owner { name: "Lee, \"Ann\"".into(), platform_id: "7".into() },
-            source: "lib.rs".into(),
-            steps: [result; STEPS],
-            problem: Some(Problem::new("Title", "Two\r\nlines")),
-            is_graded,
-        };
-        let table = csv(&[row(StepResult::Passed, true), row(StepResult::NotRun, false)]);
-        assert!(is_unchanged(&table));
-
-        for edited in [
-            "Name,Grade\r\nAnn,5\r\n".into(),
-            table.replace("platform id", "platform id,note"),
-            table.replace(",passed\r\n", ",passed,late\r\n"),
-            table.replace(",7,", ",5,"),
-            table.replace(",,", ",0,"),
-            table.clone() + "Bo,by email\r\n",
-        ] {
-            assert!(!is_unchanged(&edited), "{edited}");
-        }
-    }
+    use super::{Owner, Row, STEPS, StepResult, cell, csv};
 
     #[test]
     fn step_7_is_the_last_column_and_no_failure_for_code_without_it() {
@@ -205,7 +153,6 @@ mod tests {
         let table = csv(&[row]);
         assert!(table.contains("step 6,first report,details,source,steps passed,platform id,step 7\r\n"));
         assert!(table.ends_with("passed,\"\",\"\",\"lib.rs\",6,\"12\",not run\r\n"));
-        assert!(is_unchanged(&table.replace(",step 7", "").replace(",not run", "")));
     }
 
     #[test]
