@@ -17,7 +17,6 @@ import { openText } from '../files/open-text';
 import { restoreRun, saveRun, withScenario, type SavedRun } from '../share/saved-run';
 import { runHistory } from '../share/address';
 import { hasOwnSettings } from '../settings/start-over';
-import { WINDOWS } from '../settings/raft-choice';
 import { carryPastSetup, carryVariation } from './carry-variation';
 import { choices, refusal, replacement, request, start, type Result } from './state';
 
@@ -127,7 +126,6 @@ export function switchRaft(choice: RaftChoice): Promise<void> {
     const { text } = await worker.call('comparedScenario', [switched, 0, run.seed, 'elections']);
     const hadEnd = (JSON.parse(of.scenario) as ScenarioFile).end_ms !== undefined;
     const file = { ...(JSON.parse(text) as ScenarioFile), ...(!hadEnd && { end_ms: undefined }) };
-    setWindow(file, WINDOWS[choice]);
     if (request.peek() !== of || (await openText(JSON.stringify(file), null, { to: 0, standIn: VARIANT })))
       return;
 
@@ -135,14 +133,6 @@ export function switchRaft(choice: RaftChoice): Promise<void> {
     const vary = await suggestAgain(worker, carryPastSetup(of.options.vary, of.scenario, scenario), scenario);
     void start({ scenario, options: { ...of.options, delay_ms: undefined, vary } });
   });
-}
-
-/** The window holds for the whole run, like the other settings of a Raft. */
-function setWindow(file: Pick<ScenarioFile, 'raft' | 'actions'>, window: number): void {
-  file.raft = { ...file.raft, window };
-  for (const action of file.actions ?? []) {
-    if (action.raft?.window !== undefined) action.raft.window = window;
-  }
 }
 
 /** Suggested timeouts suit only one Raft. Values that the reader has typed stay. */

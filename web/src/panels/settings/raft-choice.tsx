@@ -8,16 +8,12 @@ import { Select } from '../../ui/select';
 
 const NAMES: Record<RaftChoice, string> = { paper: 'The paper’s', etcd: 'etcd’s' };
 
-/** Released links rely on `rafts.json`, which has no window. So only a choice on the page sets it. */
-export const WINDOWS: Record<RaftChoice, number> = { paper: 4, etcd: 512 };
-
 export function raftName({ closest, is_exact }: ModeledRaft): string {
   return `${NAMES[closest]} Raft${is_exact ? '' : ', changed'}`;
 }
 
 function tuneRaft(choice: RaftChoice): void {
-  const { raft, disk } = rafts[choice];
-  void tune({ raft: { ...raft, window: WINDOWS[choice] }, disk } as Parameters<typeof tune>[0]);
+  void tune(rafts[choice] as Parameters<typeof tune>[0]);
 }
 
 export function RaftSelect({ raft, set }: { raft: ModeledRaft; set: (choice: RaftChoice) => void }) {
