@@ -11,7 +11,7 @@ import { command } from './command';
 import { flag } from './options';
 import { blobOf, why as reasonOf } from './files';
 import { plain, print, Progress } from './output';
-import { Failure, FOUND, OK } from './status';
+import { Failure, FOUND, OK, WRONG } from './status';
 
 export const why = command({
   name: 'why',
@@ -26,7 +26,7 @@ export const why = command({
     ['Read a folder, for a script', 'why logs --json'],
   ],
   exitStatus:
-    '1 if there is no leader, or the logs show a lost leader, a member that cannot find a leader or cannot join, or a process that exited with an error. Otherwise 0.',
+    '1 if there is no leader, or the logs show a lost leader, a member that cannot find a leader or cannot join, or a process that exited with an error. Otherwise 0 if the cluster has a leader, and 2 if the logs allow no verdict.',
   async run({ values, positionals }) {
     if (positionals.length === 0) throw new Failure('why needs logs: files, folders, or -');
     const names = (await Promise.all(positionals.map(filesIn))).flat();
@@ -35,7 +35,9 @@ export const why = command({
     const { report, notes } = await readLogs(inputs).finally(() => progress.clear());
     if (values.json) await print(`${JSON.stringify({ ...report, notes })}\n`);
     else await print(`${[...linesOfReport(report), ...notes].map(plain).join('\n')}\n`);
-    return showsFailure(report) ? FOUND : OK;
+
+    if (showsFailure(report)) return FOUND;
+    return report.end.state === 'unknown' ? WRONG : OK;
   },
 });
 

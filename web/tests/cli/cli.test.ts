@@ -197,6 +197,15 @@ test('why prints the cause of a lost leader, and signals it in the exit status',
   expect((await call(['why', `${logs}zap-slow-disk/none`])).status).toBe(2);
 });
 
+test('why exits with 2 if the logs allow no verdict', async () => {
+  const line =
+    '2026-12-26T08:49:31.248Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader-address= leader-id=';
+  expect(await call(['why', '-'], line)).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('no verdict') as string,
+  });
+});
+
 test('why begins with the end of the logs, and puts advice that can lose data last', async () => {
   const logs = fileURLToPath(new URL('../logs/', import.meta.url));
   const { status, stdout } = await call(['why', `${logs}etcd-second-failure`]);

@@ -43,7 +43,7 @@ export const check = command({
     ['Check a CS 3700 program in any language', 'check --command "java -jar kvstore.jar"'],
   ],
   exitStatus:
-    '0 if no bug was found (a lab may still have parts to write), 1 if there is something to fix, 2 if the program does not compile or was not tried, 130 after Ctrl+C.',
+    '0 if no bug was found (a lab may still have parts to write), 1 if there is something to fix, 2 if the program does not compile, was not tried, or has a row without a verdict, 130 after Ctrl+C.',
   async run({ values, positionals }) {
     if (positionals.length > 1) throw new Failure('check takes one file or folder. For several, use search');
     const isJson = values.json === true;

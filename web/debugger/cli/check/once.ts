@@ -7,6 +7,7 @@ import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
 import { askedFromHere, rememberWithoutReplay } from '../show/last-failure';
 import { nextText } from '../show/next-text';
+import { WRONG } from '../../../cli/status';
 import { Terminal } from '../../../cli/terminal';
 import { asFailure, MAX_THREADS, startThreads } from '../../../cli/threads';
 import { briefed, briefText } from './brief';
@@ -94,7 +95,9 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
     const more = nextText(next, printing) + spaced([otherFailuresText(state, terminal)]);
     await printColored(outcome + more + footerText(state, replay, terminal));
   }
-  return STATUS[state.result!];
+
+  const lacksVerdict = state.stages.some(({ status }) => status === 'unknown');
+  return state.result === 'nothing broke' && lacksVerdict ? WRONG : STATUS[state.result!];
 }
 
 /** Prints each row and each warning once, as soon as it is known, since the rest of a check may take minutes. */

@@ -177,7 +177,7 @@ test('a hang that may be a missed deadline leaves its stage without a verdict, a
   behavior = (request) => (slowIn(request)?.line === 20 ? { ...PASSED, outcome, hasSeenTime: true } : PASSED);
   const { status, stdout } = await run('check raft --run Election --minutes 1');
 
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(/\? +passes with one slow place.*no verdict: the test hangs only with our pause/s);
   expect(stdout).toMatch(/Pause: .*raft\.go:20.*Rerun:\n.* --seed 1 --slow-places\n/s);
 });
@@ -203,7 +203,7 @@ test('a part that is not begun is the next step, and stages that cannot run say 
   behavior = ({ test: name }) => (/3[CD]$/.test(name) ? failed('no agreement') : PASSED);
   const { stdout, status } = await run('check raft --minutes 1');
 
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(/3 of 3 places.*cannot tell: no recorder.*cannot tell: no search/s);
   expect(stdout).toMatch(/check raft --minutes 5\n.*Next step: part 3C.*never saves/s);
   expect(requests.filter(({ test: name }) => /3[CD]$/.test(name))).toHaveLength(1);
@@ -224,7 +224,7 @@ test('if the tests cannot be built, the search leaves out the parts that are not
   );
 
   const { status, stdout } = await run('check skeleton');
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(/next +survives a search.*Next step: part A.*never sends a RequestVote/s);
   expect(search.buildRaft).not.toHaveBeenCalled();
 
@@ -361,7 +361,7 @@ async function recordingsShow(key: 'leads' | 'reports'): Promise<void> {
 test('a lead is printed once and is no failure, but a broken rule in a passing run is', async () => {
   await recordingsShow('leads');
   const withLead = await run('check raft --minutes 1');
-  expect(withLead.status).toBe(0);
+  expect(withLead.status).toBe(2);
   expect(withLead.stdout.match(/^Lead \d.*/gm)).toEqual(['Lead 1, Some title: Peer 0 errs.']);
 
   await recordingsShow('reports');
@@ -394,7 +394,7 @@ test('a stage that breaks down takes no verdict from the others', async () => {
   vi.mocked(search.buildRaft).mockRejectedValue(new CompileError('undefined: tester.Extra'));
   const { stdout, status } = await run('check raft --minutes 1');
 
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(
     /\? +keeps the rules.*disk is full.*\? +survives.*the tests compile.*tester\.Extra/s,
   );
@@ -453,7 +453,7 @@ const studentsRace = () => raceOf(['raft/config.go'], ['labgob/labgob.go', 'raft
 test("a race in the tester is no bug, and hides none of the student's, even in a run that is cut short", async () => {
   await withDetector(() => ({ ...PASSED, outcome: { kind: 'failed' }, output: testersRace() }));
   const clean = await run('check raft --minutes 1');
-  expect(clean.status).toBe(0);
+  expect(clean.status).toBe(2);
   expect(clean.stdout).toMatch(/ok +shows no data race \(4 runs; 4 of 4 tests; not counted/);
 
   const outcome: TestRun['outcome'] = { kind: 'limit reached', limit: 'processor time', goroutines: [] };
@@ -480,7 +480,7 @@ test('without a race detector, its stage says why and the others go on', async (
   );
   const { status, stdout } = await run('check raft --minutes 1');
 
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(/\? +shows no data race \(cannot tell: no C compiler\)\n {2}ok .* slow place/);
 });
 

@@ -79,7 +79,7 @@ test('without a C compiler, check still runs its other stages', () => {
   const options = { cwd: top, env: { ...env, CC: 'no-such-compiler' }, encoding: 'utf8' } as const;
   const { status, stdout } = spawnSync(process.execPath, args, options);
 
-  expect(status, stdout).toBe(0);
+  expect(status, stdout).toBe(2);
   expect(stdout).toMatch(/\? +shows no data race .*needs a C compiler.*ok +passes with one slow place/s);
 });
 
