@@ -5,7 +5,7 @@ import { tooLarge } from '../files/decoded';
 import type { LinearizabilityOptions, LinearizabilityReport } from '../engine/pkg/raft_playground.js';
 import type { History } from '../engine/protocol/protocol';
 import type { EventOf, Playback } from '../engine/playback/events';
-import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
+import { isPlayback, LARGEST_PLAYBACK, notesOnSkipped, readPlayback } from '../engine/playback/format';
 import {
   bandsOfAnnotations,
   playbackOfHistory,
@@ -206,7 +206,8 @@ export async function openSources(inputs: readonly Input[], check: Check): Promi
   );
   if (scan.streams.length > 0)
     notes.push('There are server logs too: open them separately to see why a leader was lost.');
-  if ('playback' in first) return { playback: first.playback, notes };
+  if ('playback' in first)
+    return { playback: first.playback, notes: [...notesOnSkipped(first.playback), ...notes] };
   if (!first.history.isTimed) notes.push('This history has no times: its entries are shown 1 ms apart.');
   return {
     playback: playbackOfHistory(first.name, { ...first.history, bands: [...first.history.bands, ...bands] }),

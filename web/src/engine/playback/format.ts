@@ -4,6 +4,7 @@
  */
 import { isObject } from '../../files/json-object';
 import type { BadInput } from '../protocol/protocol';
+import { plural } from '../words/grammar';
 import { MAX_CLIENTS, MAX_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
 import { firstMisfit } from './misfits';
 import {
@@ -145,14 +146,13 @@ function quorumFields(members: number): Fields {
   };
 }
 
-/** Returns a function that says what is wrong with an event, or null. */
-export function eventChecker({ members, clients = [] }: Header): (event: unknown) => string | null {
+function fieldsByType({ members, clients = [] }: Header): Record<PlaybackEvent['type'], Fields> {
   const member = oneOf(...members);
   const anyone = oneOf(...members, ...clients);
   const place = optional(PLACE);
   const commonFields = { text: optional(TEXT), inferred: optional(FLAG), place };
   const textOrNull = either(TEXT, NULL);
-  const types: Record<PlaybackEvent['type'], Fields> = {
+  return {
     state: {
       member,
       role: optional(oneOf('follower', 'pre-candidate', 'candidate', 'leader')),
@@ -228,6 +228,11 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
     quorums: quorumFields(members.length),
     violation: { name: TEXT, text: TEXT, members: optional(listOf(member)), place },
   };
+}
+
+/** Returns a function that says what is wrong with an event, or null. */
+export function eventChecker(header: Header): (event: unknown) => string | null {
+  const types = fieldsByType(header);
   const common = { at: WHOLE, type: TEXT };
   return (event) => {
     const mistake = mistakeInFields(event, common);
@@ -235,4 +240,20 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
     const { type } = event as PlaybackEvent;
     return Object.hasOwn(types, type) ? mistakeInFields(event, types[type]) : null;
   };
+}
+
+const MAX_NAMED_TYPES = 3;
+const MAX_TYPE_LENGTH = 40;
+
+/** Says how many events the page skips, since a misspelled type would otherwise just vanish. */
+export function notesOnSkipped({ header, events }: Playback): string[] {
+  const types = fieldsByType(header);
+  const skipped = events.map(({ type }) => type).filter((type) => !Object.hasOwn(types, type));
+  if (skipped.length === 0) return [];
+
+  const examples = [...new Set(skipped)].slice(0, MAX_NAMED_TYPES);
+  const named = examples.map((type) => JSON.stringify(type.slice(0, MAX_TYPE_LENGTH))).join(', ');
+  return [
+    `Skipped: ${plural(skipped.length, 'event')} with a type that this page does not know, such as ${named}. It knows ${Object.keys(types).join(', ')}.`,
+  ];
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Playback } from '../../../../src/engine/playback/events';
 import { findIn } from '../../../../src/engine/playback/find';
-import { linesOf, readPlayback } from '../../../../src/engine/playback/format';
+import { linesOf, notesOnSkipped, readPlayback } from '../../../../src/engine/playback/format';
 import { guessedRpc } from '../../../../src/engine/playback/guessed-rpc';
 import { signOf } from '../../../../src/engine/playback/messages';
 import { PlaybackIndex } from '../../../../src/engine/playback/playback-index';
@@ -194,4 +194,14 @@ test.for<[Playback['events'][number], string]>([
     place: 'line 10',
     message: expect.stringContaining(reason) as string,
   });
+});
+
+test('events of an unknown type are counted and named', () => {
+  const misspelled = ['State', 'State', 'sned'].map((type) => `${JSON.stringify({ at: 1, type })}\n`);
+  const playback = readPlayback([...linesOf(RUN), ...misspelled].join('')) as Playback;
+
+  expect(notesOnSkipped(RUN)).toEqual([]);
+  expect(notesOnSkipped(playback)).toEqual([
+    expect.stringMatching(/3 events .* "State", "sned"\. It knows state, /),
+  ]);
 });
