@@ -1,8 +1,9 @@
-/** Ends a run that needs too much memory with a message, instead of a stack trace or a killed process. */
+/** Ends a run that is too long or needs too much memory with a message, instead of a stack trace or a killed process. */
 import { existsSync, readFileSync } from 'node:fs';
 import { freemem } from 'node:os';
-import type { Memory } from '../../src/engine/core/core';
+import type { Core, Memory } from '../../src/engine/core/core';
 import { isOutOfMemory, tooLongText } from '../../src/engine/core/out-of-memory';
+import { whyStopped } from '../../src/engine/run/limits';
 import type { Queue } from '../../src/engine/run/queue';
 import { Failure } from '../status';
 
@@ -26,6 +27,11 @@ export function checkFreeMemory(memory: Memory, queue: Queue): void {
 
   const room = Math.min(freemem(), roomBelowLimit());
   if (room < RESERVE_BYTES) throw new Failure(tooLongText(queue.now));
+}
+
+export function checkLimits(core: Core, queue: Queue): void {
+  const reason = whyStopped(core, queue);
+  if (reason !== undefined) throw new Failure(reason);
 }
 
 export function withinMemory<T>(memory: Memory, queue: Queue, work: () => T): T {

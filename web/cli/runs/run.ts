@@ -1,6 +1,7 @@
 import type { Core } from '../../src/engine/core/core';
 import { detailedFigures, outcomeFigures, type Measurement } from '../../src/engine/words/measurement';
 import { revisionIn } from '../../src/engine/run/revision';
+import { whyTooLong } from '../../src/engine/run/limits';
 import { Queue } from '../../src/engine/run/queue';
 import type {
   Counters,
@@ -18,9 +19,9 @@ import { unexplained } from '../lin/text';
 import { aboutInvariant } from '../invariants';
 import { plain, print, Progress } from '../output';
 import { endOf, noteRevision, notesOnEnd, opened, readScenario, runTowards } from '../scenario';
-import { FOUND, OK } from '../status';
+import { Failure, FOUND, OK } from '../status';
 import { COMPARE_OPTIONS, compareSeeds, isComparison } from './compare';
-import { checkFreeMemory, withinMemory } from './memory';
+import { checkFreeMemory, checkLimits, withinMemory } from './memory';
 
 /** Events at a stretch. */
 const BATCH = 65_536;
@@ -51,7 +52,7 @@ export const run = command({
   summary: 'Run a scenario on the built-in Raft and print the outcome',
   usage: 'SCENARIO [options]',
   description:
-    "Runs a scenario on the built-in Raft. Prints its counts, latencies, outages and elections, whether the invariants held, whether the client history is linearizable, any stalls, and the run's hash. A saved run stops where you saved it.",
+    "Runs a scenario on the built-in Raft. Prints its counts, latencies, outages and elections, whether the invariants held, whether the client history is linearizable, any stalls, and the run's hash. A saved run stops where you saved it. A run can have 10 million events and 500,000 requests.",
   operands: { SCENARIO: 'a scenario, a saved run (.raft.json), or - for standard input' },
   options: {
     seed: value('N', "the seed (default: the scenario's)"),
@@ -85,8 +86,14 @@ export const run = command({
 
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, ms);
+
+    // A predicate may end the run early, and so may a saved run's own actions.
+    const tooLong = predicate === null && !scenario.saved ? whyTooLong(core, end.now) : undefined;
+    if (tooLong !== undefined) throw new Failure(tooLong);
+
     const progress = new Progress();
     const afterBatch = (): void => {
+      checkLimits(core, queue);
       checkFreeMemory(instance.memory, queue);
       progress.show(`${Math.floor(queue.now / 1000)} of ${end.now / 1000} ms`);
     };

@@ -8,7 +8,7 @@ import { loadCore } from '../core';
 import { plain, print, warn } from '../output';
 import { endOf, noteRevision, notesOnEnd, opened, readScenario, runTowards } from '../scenario';
 import { Failure, FOUND, OK } from '../status';
-import { withinMemory } from './memory';
+import { checkLimits, withinMemory } from './memory';
 
 /** Events between two prints: a trace may be longer than memory. */
 const BATCH = 4096;
@@ -73,12 +73,14 @@ export const trace = command({
         const text = withinMemory(instance.memory, queue, () => nextBatch(lines));
         await print(text);
         done = text === '';
+        if (!done) checkLimits(core, queue);
       }
     } else {
       await print(core.take_journal());
       for (let done = false; !done;) {
         done = withinMemory(instance.memory, queue, () => runTowards(queue, end, BATCH));
         await print(core.take_journal());
+        if (!done) checkLimits(core, queue);
       }
     }
     return core.violation() === undefined ? OK : FOUND;

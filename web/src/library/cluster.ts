@@ -29,8 +29,9 @@ import { withTimeStopped } from './turns';
  * Virtual time passes only while the program waits, so the same program and seed give the same run. That no longer
  * holds if one task awaits a real timer or a file while another waits for the cluster.
  *
- * The run ends if it breaks an invariant, or reaches `end_ms`, one day or 10 million events. Calls then fail with an
- * `Error` that says why, but `history` still works, and so does `link` if the run fits.
+ * The run ends if it breaks an invariant, or reaches `end_ms`, one day, 10 million events, 500,000 requests or 50 MB of
+ * keys and values. Calls then fail with an `Error` that says why, but `history` still works, and so does `link` if the
+ * run fits.
  */
 export class Cluster {
   /** `S1`, `S2` and so on. */

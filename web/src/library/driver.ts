@@ -5,6 +5,7 @@
 import type { Core } from '../engine/core/core';
 import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Action, Stamped } from '../engine/protocol/protocol';
+import { EVENTS_PER_CHECK, reachedLimit } from '../engine/run/limits';
 import { Queue } from '../engine/run/queue';
 import { RUN_LIMITS } from '../share/shared-run';
 import { ByDeadline } from './by-deadline';
@@ -14,8 +15,10 @@ import { LastCall } from './last-call';
 import { Refused, refusing } from './refused';
 import { whenAllWait } from './turns';
 
-/** A run keeps its whole trace. This many events take about 1 GB, of the 4 GB that all clusters share. */
-const MAX_EVENTS = 10_000_000;
+/** A run keeps every request's key and values, in about six copies. */
+const MAX_TEXT_MB = 50;
+
+const encoder = new TextEncoder();
 
 /** A long wait takes several turns, so that a page stays responsive. */
 const EVENTS_PER_TURN = 10_000;
@@ -60,6 +63,11 @@ export class Driver {
   #hasTurn = false;
   #isStopped = false;
   #isInCondition = false;
+
+  /** The size of all requests' keys and values so far. */
+  #textBytes = 0;
+  /** The limit that has ended the run. */
+  #limit: string | undefined;
 
   /** Why the core has failed. The run cannot even be read after that. */
   #failure: Error | undefined;
@@ -119,6 +127,9 @@ export class Driver {
     // An error would end the program from a loop in the background, which `stop` is meant to end quietly.
     if (this.#isStopped) return { request: NO_REQUEST };
 
+    const textBytes = this.#textBytes + bytesOfTexts(action);
+    if (textBytes > MAX_TEXT_MB * 1e6) this.#limit ??= `the limit of ${MAX_TEXT_MB} MB of keys and values`;
+
     const ended = this.#endError();
     if (ended) throw ended;
 
@@ -134,6 +145,7 @@ export class Driver {
       const at = queue.stamp();
       refusing(() => run.enqueue(action, at));
       this.actions.push({ at, action });
+      this.#textBytes = textBytes;
 
       // The scenario's own requests may be due too. Ours is the last action.
       let last: Acted = { request: 0 };
@@ -256,6 +268,7 @@ export class Driver {
 
   #step(): void {
     this.#queue.step();
+    if (this.#queue.processed % EVENTS_PER_CHECK === 0) this.#limit ??= reachedLimit(this.#run, this.#queue);
     this.#wakeSatisfied();
   }
 
@@ -311,13 +324,17 @@ export class Driver {
       return `it broke the invariant ${invariant}: ${text}`;
     }
     if (queue.over) return 'it reached the workload’s message limit (max_packets)';
-    if (queue.processed >= MAX_EVENTS) {
-      return `it reached the limit of ${MAX_EVENTS.toLocaleString('en')} events`;
-    }
+    if (this.#limit !== undefined) return `it reached ${this.#limit}`;
 
     if (queue.now < queue.last) return undefined;
     return queue.last < RUN_LIMITS.now ? 'it reached end_ms' : 'it reached the limit of one day';
   }
+}
+
+function bytesOfTexts(action: Action): number {
+  const { key, value, expect } = action as Partial<Record<'key' | 'value' | 'expect', unknown>>;
+  const texts = [key, value, expect].filter((text) => typeof text === 'string');
+  return encoder.encode(texts.join('')).length;
 }
 
 function open(scenario: string): Core {

@@ -1,6 +1,7 @@
 import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Measurement } from '../engine/pkg/raft_playground.js';
 import { endOfRun, notesOnLateActions } from '../engine/run/end';
+import { EVENTS_PER_CHECK, whyStopped, whyTooLong } from '../engine/run/limits';
 import { Queue } from '../engine/run/queue';
 import { checkDuration } from './arguments';
 import { core } from './core';
@@ -27,7 +28,7 @@ export interface MeasuredRun {
 
 /**
  * Runs a scenario (an object or its JSON) on the built-in Raft, and measures it. Throws a `Refused` if the scenario
- * or an option is invalid.
+ * or an option is invalid, or if the run is too long.
  */
 export function measure(scenario: object | string, options: MeasureOptions = {}): MeasuredRun {
   const { seed, until_ms: untilMs, ...others } = options;
@@ -49,8 +50,8 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
   try {
     const end = endOfRun(run, untilMs);
 
-    // A broken invariant interrupts the run once.
-    while (!queue.runUntil(end));
+    refuseIf(whyTooLong(run, end));
+    while (!queue.runUntil(end, EVENTS_PER_CHECK)) refuseIf(whyStopped(run, queue));
 
     return {
       measurement: run.measurement(end),
@@ -66,4 +67,8 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
     // A run that has trapped is still borrowed, so freeing it would throw and hide the cause.
     if (!hasTrapped) run.free();
   }
+}
+
+function refuseIf(message: string | undefined): void {
+  if (message !== undefined) throw new Refused({ place: 'scenario', message });
 }

@@ -131,6 +131,21 @@ test('a comparison says why a cluster that keeps its slow leader loses no time',
   expect(text).toContain('Slow answers are not an outage');
 });
 
+test('a run with too many requests is refused before it starts, unless its load ends early', async () => {
+  const { measure } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof library;
+  const heavy = { replicas: 1, end_ms: 60_000, workload: { rate: 10_000 } };
+  const reason = 'about 600,000 requests, and the limit is 500,000';
+
+  expect(await call(['run', '-'], JSON.stringify(heavy))).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining(reason) as string,
+  });
+  expect(() => measure(heavy)).toThrow(reason);
+  expect(
+    measure({ ...heavy, actions: [{ at_ms: 10, do: 'tune', workload: { rate: 0 } }] }).violation,
+  ).toBeNull();
+});
+
 test('a run goes on past its last action, and names the actions after a given end', async () => {
   const { measure } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof library;
   const actions = ['S1', 'S2', 'S3'].map((replica) => ({ at_ms: 15_000, do: 'crash', replica }));
