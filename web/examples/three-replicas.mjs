@@ -4,8 +4,10 @@ import { Replica } from '../dist/raft-playground.mjs';
 
 const print = (value) => console.log(JSON.stringify(value));
 const ids = ['0000', '0001', '0002'];
+
+// Only a new cluster's first start has `create`. A restart passes the replica's earlier writes instead.
 const replicas = new Map(
-  ids.map((id) => [id, new Replica({ id, peers: ids.filter((other) => other !== id) }, 0)]),
+  ids.map((id) => [id, new Replica({ id, peers: ids.filter((other) => other !== id), create: true }, 0)]),
 );
 const queue = [];
 

@@ -1,7 +1,7 @@
 // The commands that you can type into udp-cluster.mjs.
 
 import { createInterface } from 'node:readline';
-import { Refused, Unavailable } from '../dist/raft-playground.mjs';
+import { Refused, Unavailable, parseRequest } from '../dist/raft-playground.mjs';
 import { REPLICAS, nameOf } from './cluster-folder.mjs';
 import { UserError, replicaNamed, showUserError } from './udp-processes.mjs';
 
@@ -63,40 +63,34 @@ function explain(name, error, answer) {
   return mayTakeEffect ? `${reason} The ${name} may still take effect later.` : reason;
 }
 
-/** The old value is one word, or a quoted text as `get` prints it. The new value is the rest of the line. */
-const OLD_AND_NEW = /^("(?:[^"\\]|\\.)*"|[^\s"]\S*)\s+(.+)$/s;
+/** Quotes a text as you would type it. Only a control character is shown as an escape. */
+const quoted = (text) =>
+  `"${text.replaceAll('"', '""').replace(/\p{Cc}/gu, (control) => JSON.stringify(control).slice(1, -1))}"`;
 
-function unquoted(text) {
-  if (!text.startsWith('"')) return text;
-
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new UserError(`Cannot read ${text}. Write a quoted value as "get" prints it.`);
+/** Sends a request from `parseRequest`, and returns what to print. */
+async function send(client, { op, key, expect, value }) {
+  if (op === 'get') {
+    const found = await client.get(key, OPTIONS);
+    return found === null ? 'no value' : quoted(found);
   }
-}
 
-async function put(client, key, value) {
-  await client.put(key, value, OPTIONS);
+  if (op === 'compare_and_set') {
+    if (await client.compareAndSet(key, expect || null, value || null, OPTIONS)) return 'ok';
+    return `failed: ${key} ${expect === '' ? 'is already set' : `is not ${quoted(expect)}`}`;
+  }
+
+  await (op === 'put' ? client.put(key, value, OPTIONS) : client.delete(key, OPTIONS));
   return 'ok';
 }
 
-async function get(client, key) {
-  const value = await client.get(key, OPTIONS);
-  return value === null ? 'no value' : JSON.stringify(value);
-}
+/** Reads the line as the page does. */
+function askFor(ask, line) {
+  const request = parseRequest(line);
+  if (typeof request === 'string') throw new UserError(request);
+  if (request.read !== undefined)
+    throw new UserError('Here, the replicas choose how to read. Leave out "by".');
 
-async function remove(client, key) {
-  await client.delete(key, OPTIONS);
-  return 'ok';
-}
-
-async function compareAndSet(client, key, values) {
-  const [expect, value] = OLD_AND_NEW.exec(values).slice(1).map(unquoted);
-  if (await client.compareAndSet(key, expect || null, value || null, OPTIONS)) return 'ok';
-
-  const reason = expect === '' ? 'is already set' : `is not ${JSON.stringify(expect)}`;
-  return `failed: ${key} ${reason}`;
+  return ask(request.op.replaceAll('_', '-'), (client) => send(client, request));
 }
 
 async function kill(processes, name) {
@@ -141,13 +135,7 @@ async function execute(processes, ask, line) {
   const [, word, argument, value] = /^(\S+)(?:\s+(\S+))?(?:\s+(.+))?$/s.exec(line);
   const command = word.toLowerCase();
 
-  if (command === 'put' && value !== undefined) return ask('put', (client) => put(client, argument, value));
-  if (command === 'get' && argument !== undefined && value === undefined)
-    return ask('get', (client) => get(client, argument));
-  if (command === 'delete' && argument !== undefined && value === undefined)
-    return ask('delete', (client) => remove(client, argument));
-  if (command === 'cas' && OLD_AND_NEW.test(value ?? ''))
-    return ask('compare-and-set', (client) => compareAndSet(client, argument, value));
+  if (['put', 'get', 'delete', 'cas'].includes(command) && argument !== undefined) return askFor(ask, line);
   if (command === 'kill' && argument !== undefined && value === undefined) return kill(processes, argument);
   if (command === 'restart' && value === undefined) return restart(processes, argument);
   if (command === 'replace' && argument !== undefined && value === undefined)

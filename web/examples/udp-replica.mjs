@@ -3,14 +3,15 @@
 //
 // It exchanges one JSON object per datagram with a relay at PORT on 127.0.0.1: udp-relay.mjs, or the CS 3700 grader.
 // It ignores datagrams from anywhere else.
-// With STATE=FILE it keeps its durable state there and recovers from it on restart. Without STATE, never restart it: it
-// would have forgotten its votes. A missing FILE is created, so never delete it either. RAFT=JSON replaces the settings below.
+// With STATE=FILE it keeps its durable state there and recovers from it on restart. At a new cluster's first start, add
+// CREATE=1, which creates that file. Without STATE, as under the CS 3700 grader, it creates a cluster that cannot survive
+// a restart. RAFT=JSON replaces the settings below.
 
 import { createSocket } from 'node:dgram';
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { InvitationRequest, Replica } from '../dist/raft-playground.mjs';
-import { ChangedFile, DamagedFile, reasonOf, streamState } from './state-file.mjs';
+import { ChangedFile, DamagedFile, createState, reasonOf, streamState } from './state-file.mjs';
 import { outliveTerminal } from './terminal.mjs';
 
 /** A datagram holds 65,507 bytes. A request must leave room for the fields of the AppendEntries that will carry it. */
@@ -40,7 +41,7 @@ export const CS3700_SETTINGS = {
 /**
  * Runs a replica until `stop` is called. `kept` are the writes from before a restart; `keep` must make new writes
  * durable before it returns, and `check` must throw if the earlier ones are gone. If either throws, the replica stops
- * and calls `failed`. `sessions_kept` and `join` are the options of `Replica`. With `size`, which returns the number of
+ * and calls `failed`. `sessions_kept`, `create` and `join` are options of `Replica`. With `size`, which returns the number of
  * stored bytes, the replica compacts its log and gives `keep` a `whole` write. With `secret`, its `hello` proves to
  * the relay that this is the replica.
  */
@@ -54,11 +55,15 @@ export async function host({
   check = () => {},
   size,
   sessions_kept,
+  create,
   join,
   secret,
   failed,
 }) {
-  const replica = new Replica({ id, peers, raft, durable: kept, sessions_kept, join }, performance.now());
+  const replica = new Replica(
+    { id, peers, raft, durable: kept, sessions_kept, create, join },
+    performance.now(),
+  );
   const socket = createSocket(SOCKET_OPTIONS);
   let timer;
   let compactAtSize = MIN_COMPACTION_BYTES;
@@ -249,7 +254,7 @@ async function main([port, id, ...peers]) {
   // The launcher decides whether the store goes on after its terminal has closed.
   if (hasLauncher) outliveTerminal();
 
-  const { STATE: file, RAFT: settings, RAFT_CLUSTER: cluster, RAFT_SECRET: secret } = process.env;
+  const { STATE: file, CREATE, RAFT: settings, RAFT_CLUSTER: cluster, RAFT_SECRET: secret } = process.env;
 
   function exitWith(problem, isDamaged) {
     if (hasLauncher && cluster !== undefined) {
@@ -261,7 +266,7 @@ async function main([port, id, ...peers]) {
     console.error(`${id} ${problem}`);
     if (isDamaged) {
       console.error(
-        'If this replica has never run, set STATE to a file that does not exist yet. ' +
+        'If this replica has never run, set STATE to a file that does not exist yet, and add CREATE=1. ' +
           'Otherwise, do not delete the file or restore a copy: follow "Replace a lost disk" in docs/own-server.md.',
       );
     }
@@ -269,7 +274,13 @@ async function main([port, id, ...peers]) {
   }
 
   try {
-    const state = file === undefined ? {} : streamState(file, { cluster, replica: id });
+    // A launcher creates its cluster's files itself.
+    if (CREATE === '1' && file !== undefined && cluster === undefined) {
+      if (existsSync(file)) throw new Error(`${file} exists. Set CREATE=1 only for the first start.`);
+      createState(file, { replica: id });
+    }
+
+    const state = file === undefined ? { create: true } : streamState(file, { cluster, replica: id });
     const raft = settings === undefined ? CS3700_SETTINGS : JSON.parse(settings);
     const failed = (error) => exitWith(`has stopped, because ${whyStopped(file, error)}`, false);
 

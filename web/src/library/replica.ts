@@ -58,8 +58,8 @@ export class Replica {
   /**
    * Starts a replica at time `now`. Throws a `Refused` if the options are invalid.
    *
-   * Without `durable` and `join`, the replica creates a cluster, which must happen only once. That is unsafe for a
-   * replica that has been a member, even if it was removed since. See {@link requestInvitation}.
+   * It needs its earlier writes as `durable`, an invitation as `join`, or `create` at a new cluster's first start. After
+   * `create`, store {@link durable} at once, so that even a replica that has not voted yet can restart.
    */
   constructor(options: Options, now: number) {
     this.#core = refusing(() => startCore(options, now));
@@ -163,12 +163,39 @@ export class Replica {
 
 /** Passes the writes one by one, because a long log does not fit into one string. */
 function startCore(options: Options, now: number): Core {
-  const { durable, ...others } = { ...options };
+  const { durable = [], create = false, ...others } = { ...options };
   core.checkNewValues(others, 'options');
-  if (isIterable(durable)) return new Core(others, durable, core.freshSeed(), now);
+  if (typeof create !== 'boolean')
+    throw new Refused({ place: 'options.create', message: 'expected true or false' });
 
-  // There are no writes, or the options are invalid and the core will say why.
-  return new Core(options as ReplicaOptions, [], core.freshSeed(), now);
+  let hasWrites = false;
+  function* writes(): Generator<Write> {
+    for (const write of durable) {
+      hasWrites = true;
+      yield write;
+    }
+  }
+
+  // The core says what is wrong with an invalid `durable`.
+  const forCore = isIterable(durable) ? others : { ...others, durable };
+  const started = new Core(forCore, isIterable(durable) ? writes() : [], core.freshSeed(), now);
+
+  const message = whyNoStart(create, hasWrites || Boolean(others.join));
+  if (message === undefined) return started;
+
+  started.free();
+  throw new Refused({ place: 'options.create', message });
+}
+
+/** A former member that starts empty has forgotten its votes and its log, and can elect a leader that lacks a put. */
+function whyNoStart(creates: boolean, hasPast: boolean): string | undefined {
+  if (creates && hasPast) {
+    return 'this replica has writes or an invitation, so its cluster exists. Set create only for the first start';
+  }
+  if (!creates && !hasPast) {
+    return 'this replica has no earlier writes in durable, and no invitation in join. If it has lost its disk, it must join again. Only for the first start of a new cluster, set create: true';
+  }
+  return undefined;
 }
 
 function isIterable(value: unknown): value is Iterable<unknown> {

@@ -455,6 +455,18 @@ test.for([{ raft: { resend_ms: 0.001 } }, { asking: { retry_ms: 0.999 } }])(
     expect(() => new Cluster().act({ do: 'tune', ...settings })).toThrow(reason);
     expect(() => library.measure(settings)).toThrow(reason);
     expect(() => library.compare(settings)).toThrow(reason);
-    expect(() => new library.Replica({ id: '0001', peers: [], ...settings }, 0)).toThrow(reason);
+    expect(() => new library.Replica({ id: '0001', peers: [], create: true, ...settings }, 0)).toThrow(
+      reason,
+    );
   },
 );
+
+test('a run ends at 50 MB of keys and values, and its store can still be read', async () => {
+  const cluster = new library.Cluster({ replicas: 1 });
+  const client = cluster.clients[0]!;
+  const [key, value] = ['k'.repeat(10_000), 'é'.repeat(5000)];
+  for (let nth = 0; nth < 2500; nth++) await client.put(key, value);
+
+  await expect(client.put('x', '1')).rejects.toThrow('the limit of 50 MB of keys and values');
+  expect(cluster.store('S1').get(key)).toBe(value);
+});

@@ -418,12 +418,12 @@ test('a folder of release 1.10 opens with its number of sessions, also where onl
     expect(JSON.stringify(new library.Replica({ ...options, durable: kept }, 0).durable())).toContain(
       'Zürich',
     );
-    expect(new library.Replica(options, 0).durable().sessions_kept).toBe(5);
+    expect(new library.Replica({ ...options, create: !join }, 0).durable().sessions_kept).toBe(5);
   }
 });
 
 test("a file's position is always its replica's, also after truncations and snapshots", () => {
-  const replica = new library.Replica({ id: '0001', peers: ['0002'] }, 0);
+  const replica = new library.Replica({ id: '0001', peers: ['0002'], create: true }, 0);
   createState(file, OWNER);
   const { keep } = openState(file, OWNER);
 

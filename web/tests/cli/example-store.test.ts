@@ -115,6 +115,9 @@ test("no other program can take a starting replica's place at the relay", () => 
 
 test('cas takes and releases a lock, and delete removes a key', () => {
   const session = [
+    ['put color "dark ""red"""', 'ok'],
+    ['get color', '"dark ""red"""'],
+    ['cas color "dark ""red""" blue', 'ok'],
     ['cas lock "" ann lee', 'ok'],
     ['cas lock "" bob', 'failed: lock is already set'],
     ['cas lock bob ""', 'failed: lock is not "bob"'],
@@ -127,7 +130,7 @@ test('cas takes and releases a lock, and delete removes a key', () => {
 
   const { stdout } = type([...session.map(([line]) => line), 'cas lock "ann lee"', 'delete two keys']);
   expect(stdout.match(/^.*(?= \(from S\d\)$)/gm)).toEqual(session.map(([, answer]) => answer));
-  expect(stdout).toMatch(/Use it like this:\n {2}cas .*\nUse it like this:\n {2}delete /);
+  expect(stdout).toMatch(/Give the old value.*\nName only one key/);
 });
 
 test('a put without a majority says that it may still take effect', () => {
@@ -564,6 +567,21 @@ test('a long log of one key shrinks to a snapshot, from which replicas restart a
   for (const file of files) expect(statSync(file).size).toBeLessThan(100_000);
   expect(readFileSync(files[1]!, 'utf8')).toContain('"join"');
   expect(type(['kill S1', 'get gate', 'get city']).stdout).toMatch(/^Three.*"C".*"Bern"/s);
+});
+
+test('a replica that runs by itself creates its file only on request, and only once', () => {
+  const STATE = join(folder, 'alone.jsonl');
+  const start = (more: object) =>
+    spawnSync(process.execPath, [join(folder, 'examples/udp-replica.mjs'), '0', '0001', '0002'], {
+      encoding: 'utf8',
+      // Invalid settings end the replica after it has opened its file.
+      env: { ...process.env, STATE, RAFT: '{"heartbeat_ms": 0}', ...more },
+    }).stderr;
+
+  expect(start({})).toMatch(/is missing.*CREATE=1/s);
+  expect(start({ CREATE: '1' })).toContain('heartbeat_ms');
+  expect(start({ CREATE: '1' })).toContain('only for the first start');
+  expect(start({})).toContain('heartbeat_ms');
 });
 
 test('the replica starts through a symbolic link', ({ skip }) => {

@@ -18,7 +18,7 @@ class Cluster {
   isolated: string | undefined;
   #now = 0;
 
-  start(id: string, options: Partial<Library.ReplicaOptions> = {}): void {
+  start(id: string, options: Partial<Library.ReplicaOptions> = { create: true }): void {
     const peers = IDS.filter((other) => other !== id);
     this.replicas.set(id, new Replica({ id, peers, voters: [FOUNDER], seed: 1, ...options }, this.#now));
   }
@@ -117,7 +117,8 @@ test('only a leader that a quorum confirms answers a request for an invitation',
 test('a request that was repeated after its answer gets no invitation from a deposed leader', () => {
   const spare = '0004';
   const cluster = new Cluster();
-  for (const id of IDS) cluster.start(id, { peers: [...IDS, spare].filter((other) => other !== id) });
+  for (const id of IDS)
+    cluster.start(id, { create: true, peers: [...IDS, spare].filter((other) => other !== id) });
   cluster.call(FOUNDER, (replica, now) => replica.tick(now));
   cluster.call(FOUNDER, (replica, now) => replica.configure({ voters: IDS }, now));
 
@@ -134,7 +135,7 @@ test('a request that was repeated after its answer gets no invitation from a dep
 });
 
 test('a request must be an InvitationRequest for a known replica', () => {
-  const replica = new Replica({ id: FOUNDER, peers: OTHERS }, 0);
+  const replica = new Replica({ id: FOUNDER, peers: OTHERS, create: true }, 0);
 
   expect(() => replica.requestInvitation('0002' as never, 0)).toThrow('InvitationRequest');
   expect(() => replica.requestInvitation(new InvitationRequest('0009'), 0)).toThrow('0009');
@@ -147,7 +148,7 @@ test.each([null, true])('join: %s is refused, so that it cannot create a cluster
 /** Removes the founder from a cluster with these options, and returns its invitation. */
 function inviteFounder(options: Partial<Library.ReplicaOptions>) {
   const cluster = new Cluster();
-  for (const id of IDS) cluster.start(id, options);
+  for (const id of IDS) cluster.start(id, { ...options, create: true });
   cluster.call(FOUNDER, (replica, now) => replica.tick(now));
   cluster.call(FOUNDER, (replica, now) => replica.configure({ voters: OTHERS }, now));
 

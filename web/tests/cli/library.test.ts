@@ -10,7 +10,7 @@ const library = (await import(built.href)) as typeof Library;
 
 const OPTIONS: ReplicaOptions = { id: '0000', peers: ['0001', '0002'], seed: 7 };
 const start = (more: Partial<ReplicaOptions> = {}): Replica =>
-  new library.Replica({ ...OPTIONS, ...more }, 0);
+  new library.Replica({ ...OPTIONS, create: more.durable === undefined, ...more }, 0);
 
 test('a replica takes a message as an object or as JSON text', () => {
   const vote = {
@@ -76,6 +76,20 @@ test('invalid options throw an error that names the place', () => {
   expect(() => start({ raft: { heartbeat_ms: 0 } })).toThrow('options.raft.heartbeat_ms: 0 is not allowed');
   for (const none of [undefined, null, 5]) {
     expect(() => new library.Replica(none as never, 0)).toThrow(library.Refused);
+  }
+});
+
+test('a replica starts empty only to create a cluster', () => {
+  const startWith = (more: object) => () => new library.Replica({ ...OPTIONS, ...more }, 0);
+  for (const more of [{}, { durable: [] }, { durable: [].values() }, { create: false }])
+    expect(startWith(more)).toThrow('it must join again');
+  expect(startWith({ create: 'false' })).toThrow('options.create: expected true or false');
+
+  // An option that stayed in a server's settings would create a cluster again after a lost disk.
+  const durable = [startWith({ create: true, durable: [] })().durable()];
+  for (const more of [{ durable }, { join: { term: 1, index: 1 } }]) {
+    expect(startWith({ ...more, create: true })).toThrow('only for the first start');
+    expect(startWith(more)().status().role).toBe('follower');
   }
 });
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Client, HistoryOperation, Request } from '../../src/library/index';
+import type { Client, ClusterClient, HistoryOperation, Request } from '../../src/library/index';
 import { sampleSize } from '../unit/random';
 import { library, ReplicaNetwork, REPLICAS } from './replica-network';
 
@@ -19,10 +19,10 @@ const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const times = <T>(length: number, make: (nth: number) => T) => Array.from({ length }, (_, nth) => make(nth));
 const errorOf = (call: Promise<unknown>) => call.catch((error: unknown) => error);
 
-/** Makes one random call, and adds it to the history unless it can never take effect. */
+/** Makes one random call, and says how it has ended. */
 async function callAtRandom(
   network: ReplicaNetwork,
-  client: Client,
+  client: ClusterClient,
   value: string,
   history: HistoryOperation[],
 ) {
@@ -34,27 +34,13 @@ async function callAtRandom(
     ...(network.random() < 0.15 && { to: network.pick(REPLICAS) }),
   };
 
-  const now = () => Math.round(performance.now() * 1000);
-  const call: HistoryOperation = {
-    client: client.name,
-    op,
-    key,
-    invoked: now(),
-    returned: null,
-    outcome: 'ok',
-  };
-  if (op === 'put' || op === 'compare_and_set') call.value = value;
-  if (op === 'compare_and_set') call.expected = expected;
-
   try {
-    if (op === 'get') call.result = await client.get(key, options);
+    if (op === 'get') await client.get(key, options);
     else if (op === 'put') await client.put(key, value, options);
     else if (op === 'delete') await client.delete(key, options);
-    else if (!(await client.compareAndSet(key, expected, value, options))) call.outcome = 'fail';
-    history.push({ ...call, returned: now() });
+    else await client.compareAndSet(key, expected, value.endsWith('0') ? null : value, options);
   } catch (error) {
     if (!(error instanceof Unavailable)) throw error;
-    if (error.outcome === 'unknown') history.push({ ...call, outcome: 'unknown' });
     return error.message;
   }
   return 'served';
@@ -73,7 +59,7 @@ async function raceUnderFaults(seed: number, rewrite?: (request: Request) => Req
 
   const operations: HistoryOperation[] = [];
   const endings: string[] = [];
-  async function work(client: Client, task: number) {
+  async function work(client: ClusterClient, task: number) {
     for (let nth = 0; nth < 15; nth++) {
       endings.push(await callAtRandom(network, client, `${task}.${nth}`, operations));
     }
@@ -89,6 +75,7 @@ async function raceUnderFaults(seed: number, rewrite?: (request: Request) => Req
   }
 
   const clients = ['00C1', '00C2', '00C3'].map((id) => network.client(id));
+  for (const client of clients) client.record({ operations });
   await network.run(Promise.all([crashLeaders(), ...[...clients, ...clients].map(work)]));
   return { verdict: checkLinearizable({ operations }).verdict, endings };
 }
@@ -106,6 +93,25 @@ test('every history is linearizable, with lost, repeated and late messages, cras
   expect(all.filter((ending) => ending === 'served').length).toBeGreaterThan(all.length / 2);
   for (const words of ['session has expired', 'got no answer', 'redirected'])
     expect(all.join()).toContain(words);
+});
+
+test('a recorded history has the open calls, and none that can never take effect', async () => {
+  const network = new ReplicaNetwork();
+  const [ann, bob] = [network.client('00C1'), network.client('00C2')];
+  const history = bob.record(ann.record());
+  await network.run(ann.put('lock', 'free'));
+  await network.run(bob.compareAndSet('lock', null, 'bob'));
+
+  // As a mismatch, the first call would contradict the put.
+  for (const id of REPLICAS) network.crash(id);
+  const late = network.client('00C3');
+  late.record(history);
+  const calls = [late.compareAndSet('lock', 'free', 'late'), ann.put('lock', 'ann')].map(errorOf);
+  expect(history.operations).toHaveLength(4);
+  expect(await network.run(Promise.all(calls))).toMatchObject([{ outcome: 'fail' }, { outcome: 'unknown' }]);
+
+  expect(history.operations.map(({ outcome }) => outcome)).toEqual(['ok', 'fail', 'unknown']);
+  expect(checkLinearizable(history).verdict).toBe('linearizable');
 });
 
 test('without sessions, the same test finds a history that is not linearizable', async () => {
@@ -139,11 +145,12 @@ async function raceAfterRestore(seed: number, rewrite?: (request: Request) => Re
 
   const operations: HistoryOperation[] = [];
   const endings: string[] = [];
-  async function work(client: Client, task: number) {
+  async function work(client: ClusterClient, task: number) {
     for (let nth = 0; nth < 10; nth++) {
       endings.push(await callAtRandom(network, client, `${task}.${nth}`, operations));
     }
   }
+  for (const client of [...old, ...fresh]) client.record({ operations });
   await network.run(Promise.all([...old, ...fresh].map(work)));
   return { verdict: checkLinearizable({ operations }).verdict, endings };
 }
@@ -365,7 +372,7 @@ test('a failure of `send` rejects at once, and is "fail" only for the first atte
 });
 
 test('a write is unknown if the promise of `send` rejects, because the request may have arrived', async () => {
-  const replica = new library.Replica({ id: '0001', peers: [] }, 0);
+  const replica = new library.Replica({ id: '0001', peers: [], create: true }, 0);
   replica.tick(1000);
 
   const cause = new TypeError('fetch failed');
@@ -386,7 +393,7 @@ test('a write is unknown if the promise of `send` rejects, because the request m
 });
 
 test('a write with a low number gets no "ok" if another client in its session has got further', () => {
-  const replica = new library.Replica({ id: '0001', peers: [] }, 0);
+  const replica = new library.Replica({ id: '0001', peers: [], create: true }, 0);
   replica.tick(1000);
 
   function ask(src: string, fields: object) {
@@ -420,7 +427,7 @@ test('with the manual’s `send` for fetch, a write whose connection breaks is r
   const example = examples.find((code) => code.includes('fetch('))!;
 
   // The first replica is down. The second executes the first put, and then its connection breaks.
-  const replica = new library.Replica({ id: '0002', peers: [] }, 0);
+  const replica = new library.Replica({ id: '0002', peers: [], create: true }, 0);
   replica.tick(1000);
   let isBroken = true;
   function fetch(url: string, { body }: { body: string }) {

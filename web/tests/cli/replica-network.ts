@@ -64,7 +64,10 @@ export class ReplicaNetwork {
   restart(id: string): void {
     const peers = REPLICAS.filter((other) => other !== id);
     const seed = Math.floor(this.random() * 1e9);
-    const options = { id, peers, seed, durable: this.#disks.get(id)!, ...this.#options };
+    const durable = this.#disks.get(id)!;
+
+    // These disks are never lost.
+    const options = { id, peers, seed, durable, create: durable.length === 0, ...this.#options };
     this.#replicas.set(id, new library.Replica(options, performance.now()));
   }
 

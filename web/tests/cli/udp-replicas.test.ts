@@ -19,6 +19,7 @@ interface Hosted {
 }
 interface State {
   kept: Write[];
+  create: boolean;
   keep: (writes: Write[]) => void;
 }
 interface Example {
@@ -29,7 +30,10 @@ const { Exam } = (await import(built.href)) as typeof Library;
 const { CS3700_SETTINGS, host } = (await import(
   new URL('../../examples/udp-replica.mjs', import.meta.url).href
 )) as Example;
-const { openState } = (await import(new URL('../../examples/state-file.mjs', import.meta.url).href)) as {
+const { createState, openState } = (await import(
+  new URL('../../examples/state-file.mjs', import.meta.url).href
+)) as {
+  createState: (file: string, owner: object) => void;
   openState: (file: string) => State;
 };
 
@@ -107,6 +111,7 @@ class Cs3700Grader {
     const { port } = this.#socket.address();
     const hello = this.hears(({ type, src }) => type === 'hello' && src === id);
     const peers = IDS.filter((other) => other !== id);
+    if (!existsSync(this.stateOf(id))) createState(this.stateOf(id), {});
     this.#alive.set(id, await host({ port, id, peers, ...openState(this.stateOf(id)) }));
     await hello;
   }
@@ -251,7 +256,7 @@ test('messages that arrive together share one sync, and no message leaves before
   const syncs: Write[][] = [];
   const keep = (writes: Write[]) => void syncs.push(writes);
   const hello = once(socket, 'message');
-  const hosted = await host({ port: socket.address().port, id: '0000', peers: ['0001'], kept: [], keep });
+  const hosted = await host({ port: socket.address().port, id: '0000', peers: ['0001'], create: true, keep });
   const [, { port }] = (await hello) as [Buffer, { port: number }];
 
   // On loopback, these are all in the replica's socket before it reads the first.
@@ -284,7 +289,7 @@ test('a replica ignores every sender but its relay', async () => {
   await new Promise<void>((resolve) => relay.bind(0, '127.0.0.1', resolve));
 
   const hello = once(relay, 'message');
-  const hosted = await host({ port: relay.address().port, id: '0000', peers: ['0001'] });
+  const hosted = await host({ port: relay.address().port, id: '0000', peers: ['0001'], create: true });
   const [, { port }] = (await hello) as [Buffer, { port: number }];
 
   // On loopback, the first datagram is in the replica's socket before the second is sent.

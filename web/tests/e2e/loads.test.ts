@@ -91,7 +91,7 @@ test('the npm module runs a replica and checks a history in a browser', async ({
   // Passed as text, or Vitest would rewrite `import`.
   const answers = await page.evaluate(`
     import(new URL('raft-playground.mjs', document.baseURI).href).then(({ Replica, checkLinearizable }) => [
-      new Replica({ id: '0000', peers: ['0001'] }, performance.now()).hello().messages,
+      new Replica({ id: '0000', peers: ['0001'], create: true }, performance.now()).hello().messages,
       checkLinearizable({ operations: ${JSON.stringify(stale)} }).verdict,
     ])`);
   expect(answers).toMatchObject([[{ type: 'hello' }], 'not linearizable']);

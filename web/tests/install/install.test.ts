@@ -241,7 +241,7 @@ describe('the npm package', () => {
     writeFileSync(
       join(folder, 'main.mts'),
       `import { Replica, checkLinearizable } from 'raft-playground';
-       const replica = new Replica({ id: '0000', peers: [] }, 0);
+       const replica = new Replica({ id: '0000', peers: [], create: true }, 0);
        replica.tick(10_000);
        // @ts-expect-error Without types this would be allowed.
        replica.unknown;

@@ -33,6 +33,11 @@ export interface ReplicaOptions {
     sessions_kept?: number;
     /** The source of its timeouts; a fresh one by default. */
     seed?: number;
+    /**
+     * Creates a new cluster. This is for an operator's first start, and is refused with writes or `join`. Never set it
+     * just because the disk is empty: a replica that has lost its disk must join again.
+     */
+    create?: boolean;
     /** All writes from before a restart, in order. */
     durable?: Wire.Write[];
     /**

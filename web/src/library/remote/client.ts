@@ -1,8 +1,10 @@
+import type { History } from '../../engine/pkg/raft_playground.js';
 import type { Address, Request } from '../../engine/protocol/wire';
 import { checkAddress, checkObject, checkSize } from '../arguments';
 import { clientOf, Unavailable } from '../client';
 import type { Call, CallResult, Client, ClusterClient } from '../client';
 import { Refused } from '../refused';
+import { continueAfter, recorded } from './recording';
 import { Requests, type Body, type Ending } from './requests';
 import { Sessions } from './sessions';
 import { Slots } from './slots';
@@ -38,6 +40,7 @@ export class RemoteClient implements Client {
   readonly #requests: Requests;
   readonly #sessions: Sessions;
   readonly #slots = new Slots();
+  #history: History | undefined;
 
   /** Throws a `Refused` if an option is invalid. */
   constructor(options: RemoteClientOptions) {
@@ -48,7 +51,9 @@ export class RemoteClient implements Client {
     this.#requests = new Requests(options.id, this.#replicas, options.send);
     this.#sessions = new Sessions(this.#requests);
 
-    const calls = clientOf(options.id, (call) => this.#serve(call));
+    const calls = clientOf(options.id, (call) =>
+      this.#history ? recorded(this.#history, this.name, call, () => this.#serve(call)) : this.#serve(call),
+    );
     this.get = calls.get.bind(calls);
     this.put = calls.put.bind(calls);
     this.delete = calls.delete.bind(calls);
@@ -58,6 +63,20 @@ export class RemoteClient implements Client {
   /** Takes a message: an object, or its JSON text. Ignores whatever is not an answer that this client waits for. */
   receive(message: unknown): void {
     this.#requests.receive(message);
+  }
+
+  /**
+   * Records this client's calls from now on, and returns the history, for `checkLinearizable`. Pass that history to the
+   * `record` of every other client in this process.
+   */
+  record(history: History = { operations: [] }): History {
+    checkObject(history, 'history');
+    if (!Array.isArray(history.operations))
+      throw new Refused({ place: 'history.operations', message: 'expected an array' });
+
+    continueAfter(history);
+    this.#history = history;
+    return history;
   }
 
   async #serve(call: Call): Promise<CallResult> {
