@@ -17,6 +17,7 @@ import { expanded } from './globs';
 import type { Option, Options, Values } from './options';
 import { print } from './output';
 import { checkOutputs } from './overwrite';
+import { isStandardOutput } from './replace-file';
 import { PROGRAM_NAME, programCall } from './shell';
 import { Failure, OK } from './status';
 
@@ -75,6 +76,7 @@ export function command<Declared extends Options>(declared: Declaration<Declared
       const values = parser.opts<Values<Options>>();
       const positionals = await expanded(parser.args);
       const after = rest && declared.afterDashes === 'paths' ? await expanded(rest) : rest;
+      printStandardOutputs(declared.options, values);
       await checkFiles(declared.options, values, [...positionals, ...(after ?? [])]);
       return declared.run({ values: values as Values<Declared>, positionals, rest: after });
     },
@@ -103,12 +105,18 @@ function checkValuesAreGiven(args: string[], options: Options): void {
   }
 }
 
+/** `/dev/stdout` is `-`, so that the command prints nothing else there, and does not reopen the shell's file. */
+function printStandardOutputs(options: Options, values: Values<Options>): void {
+  for (const [name, path] of Object.entries(values))
+    if (options[name]?.isOutput && isStandardOutput(String(path))) values[name] = '-';
+}
+
 async function checkFiles(options: Options, values: Values<Options>, operands: string[]): Promise<void> {
   const given = Object.entries(options).flatMap(([name, option]) =>
     [values[name] ?? []].flat().map((path) => ({ name: `--${name}`, path: String(path), option })),
   );
   await checkOutputs(
-    given.flatMap(({ name, path, option }) => (option.output ? [{ name, path, kind: option.output }] : [])),
+    given.flatMap(({ name, path, option }) => (option.isOutput ? [{ name, path }] : [])),
     [...operands, ...given.filter(({ option }) => option.isInput).map(({ path }) => path)],
   );
 }

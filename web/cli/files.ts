@@ -2,8 +2,8 @@ import { createReadStream, openAsBlob } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decoded, NoText, tooLarge } from '../src/files/decoded';
-import { harmless, print } from './output';
-import { holdsOthersWork, rememberOutput, unwritableFolder } from './own-outputs';
+import { backUp, differs } from './backups';
+import { harmless, plain, print, warn } from './output';
 import { replaceFile } from './replace-file';
 import { Failure } from './status';
 
@@ -79,35 +79,24 @@ export async function writeText(name: string, text: string): Promise<void> {
   else writeOutput(name, harmless(text));
 }
 
-/** Fails unless the file is new, or is an unchanged output of one of our commands. */
-export function checkReplaceable(name: string): void {
-  let isOthers: boolean;
+/** Like `writeText`, for a table. If the earlier one differs, it stays as a backup. */
+export async function writeTable(name: string, text: string): Promise<void> {
+  const backup = name === '-' ? undefined : backUpUnlessEqual(name, text, dirname(name));
+  if (backup !== undefined) warn(plain(`The earlier ${name} differs, and is now in ${backup}`));
+  await writeText(name, text);
+}
+
+/** Returns the backup's path, if writing this text needs one. */
+export function backUpUnlessEqual(name: string, text: string, folder: string): string | undefined {
   try {
-    isOthers = holdsOthersWork(name);
+    return differs(name, harmless(text)) ? backUp(name, folder) : undefined;
   } catch (failure) {
-    throw new Failure(`cannot write ${name}: ${why(failure)}`);
+    throw new Failure(`cannot keep a backup of ${name} in ${folder}, so it stays as it is: ${why(failure)}`);
   }
-
-  if (!isOthers) return;
-
-  const folder = unwritableFolder();
-  if (folder !== undefined) {
-    throw new Failure(
-      `will not overwrite ${name}, which may be your own file. Choose another name, or move that file away first. The commands cannot recognize their outputs, because they cannot write to ${folder}. For future outputs, set XDG_STATE_HOME to a folder that you can write to`,
-    );
-  }
-
-  throw new Failure(
-    `will not overwrite ${name}, which is your own file, or an output that was changed or comes from another computer. Choose another name, or move that file away first`,
-  );
 }
 
 /** Every file that the user names is written here. If this fails, an earlier file of that name stays as it was. */
 export function writeOutput(name: string, content: string | Uint8Array): void {
-  // The user may have edited it while the command was running.
-  checkReplaceable(name);
-  rememberOutput(content);
-
   try {
     replaceFile(name, content);
   } catch (failure) {

@@ -1,5 +1,4 @@
 /** How a command declares its options. `about` is a phrase in lower case, for the help and the manual. */
-import type { OutputKind } from './overwrite';
 
 export interface Option<Type extends 'flag' | 'value' | 'list' = 'flag' | 'value' | 'list'> {
   type: Type;
@@ -9,7 +8,7 @@ export interface Option<Type extends 'flag' | 'value' | 'list' = 'flag' | 'value
   /** The value names a file that the command reads. */
   isInput?: boolean;
   /** The value names a file that the command writes. */
-  output?: OutputKind;
+  isOutput?: boolean;
   /** The heading under which the help lists it. */
   group?: string;
   isHidden?: boolean;
@@ -47,10 +46,7 @@ export const input = (about: string): Option<'value'> => ({ ...value('FILE', abo
 export const inputs = (about: string): Option<'list'> => ({ ...list('FILE', about), isInput: true });
 
 /** A file that the command writes. `overwrite.ts` checks it before the command starts. */
-export const output = (kind: OutputKind, about: string): Option<'value'> => ({
-  ...value('FILE', about),
-  output: kind,
-});
+export const output = (about: string): Option<'value'> => ({ ...value('FILE', about), isOutput: true });
 
 export const hidden = <One extends Option>(option: One): One => ({ ...option, isHidden: true });
 

@@ -29,7 +29,7 @@ export const puzzle = command({
   },
   options: {
     json: flag('print the answers as JSON'),
-    out: output('scenario', 'save a scenario that ends in these logs'),
+    out: output('save a scenario that ends in these logs'),
   },
   examples: [
     ['Answer all three questions', 'puzzle logs.txt'],

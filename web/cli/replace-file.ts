@@ -15,6 +15,12 @@ const CANNOT_RENAME = ['EACCES', 'EPERM', 'EROFS', 'EBUSY'];
 /** The folder is not readable, or the system cannot sync folders, like Windows and some network drives. */
 const CANNOT_SYNC = ['EACCES', 'EPERM', 'EISDIR', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EBADF'];
 
+const STANDARD_OUTPUT = /^\/(dev\/stdout|(dev|proc\/self)\/fd\/1)$/;
+
+/** A cycle of links does not exist, and has no target. */
+export const isStandardOutput = (path: string): boolean =>
+  STANDARD_OUTPUT.test(fs.existsSync(path) ? targetOf(path) : path);
+
 export const isDescriptor = (path: string): boolean => DESCRIPTOR.test(targetOf(path));
 
 /** Keeps symbolic links and permissions. Pipes and devices are written directly. */
@@ -23,7 +29,8 @@ export function replaceFile(path: string, content: string | Uint8Array): void {
   const earlier = fs.statSync(path, { throwIfNoEntry: false });
   const target = targetOf(path);
   if (DESCRIPTOR.test(target) || (earlier && !earlier.isFile())) {
-    fs.writeFileSync(path, content);
+    // Truncating would undo the shell's `>>`.
+    fs.appendFileSync(path, content);
     return;
   }
 

@@ -30,7 +30,7 @@ export const whatIf = command({
   operands: { FILE: 'one rule per line, such as "vote.free = true"; or - for standard input' },
   options: {
     json: flag('print the answer as JSON'),
-    out: output('playback', 'save the run as a playback'),
+    out: output('save the run as a playback'),
     replicas: value(
       'N',
       'try only this cluster size: 3, 4 or 5 (default: try all, and report the worst result)',

@@ -1,11 +1,9 @@
 import { defineConfig } from 'vitest/config';
-import { TEST_ENV } from './test-env.ts';
 
 /** Students' programs in virtual time. */
 export default defineConfig({
   test: {
     include: ['debugger/tests/programs/*.test.ts'],
-    env: TEST_ENV,
     // Each worker takes the next file when it is free, and keeps one Python interpreter for all its files.
     maxWorkers: 2,
     isolate: false,

@@ -34,7 +34,7 @@ export const explore = command({
   options: {
     rule: list('NAME', 'turn off this Raft rule'),
     memory: value('MB', `memory limit (default: ${MEGABYTES})`),
-    out: output('bug', 'write the failing run as a scenario'),
+    out: output('write the failing run as a scenario'),
     json: flag('print one JSON object'),
     ...grouped('Bounds', {
       replicas: value('N', 'cluster size'),

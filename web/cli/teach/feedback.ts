@@ -3,33 +3,36 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coreCalls } from '../../src/engine/jobs/core-calls';
 import { assignment_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
+import { plural } from '../../src/engine/words/grammar';
+import { tolerantDecoder } from '../../src/files/decoded';
 import { wordsOf } from '../../src/grading/class/names/names';
 import type { ClassTable } from '../../src/grading/class/class-table/class-table';
 import { feedbackNameOf, feedbackWriter, getsFeedback } from '../../src/grading/feedback/feedback';
 import type { Core, Sources } from '../../src/grading/feedback/sources';
+import type { AssignmentSummary } from '../../src/grading/results';
 import { STEPS } from '../../src/grading/steps';
 import { nameOf, nameOfStep } from '../../src/share/assignment';
 import { generatedSetOf } from '../../src/share/generated-set';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { loadCore } from '../core';
-import { checkReplaceable, writeOutput, writeText, writing } from '../files';
+import { backUpUnlessEqual, reading, writeText, writing } from '../files';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
+import {
+  hashesOfAssignment,
+  hashesOfUploads,
+  referenceIn,
+  referenceLine,
+  type Reference,
+} from './feedback-reference';
 import { feedbackText } from './feedback-text';
 
 const MAX_NAME_LENGTH = 60;
 
 const ENDING = '.feedback.txt';
 
-async function feedbackFilesIn(folder: string): Promise<string[]> {
-  return (await writing(folder, readdir(folder))).filter((name) => name.endsWith(ENDING));
-}
-
-/** Fails before any grading if the teacher has edited a feedback file in the folder. */
 export async function createFeedbackFolder(folder: string): Promise<void> {
   await writing(folder, mkdir(folder, { recursive: true }));
-
-  for (const name of await feedbackFilesIn(folder)) checkReplaceable(join(folder, name));
 }
 
 const coreInThisThread: Core = {
@@ -84,11 +87,19 @@ async function sourcesOf({ own, earlier, salts, showsAnswers, texts }: Graded): 
 export async function writeFeedback(
   folder: string,
   classTable: ClassTable,
-  title: string,
+  assignment: AssignmentSummary | undefined,
   graded?: Graded,
 ): Promise<void> {
+  // A project has no title of its own.
+  const title = assignment?.tests === undefined ? (assignment?.title ?? '') : '';
   const feedbackFor = await feedbackWriter(classTable, title, graded && (await sourcesOf(graded)));
+  const run: Reference = {
+    assignment: hashesOfAssignment(assignment, classTable.columns),
+    uploads: classTable.students.flatMap(hashesOfUploads),
+  };
 
+  const earlier = join(folder, 'earlier');
+  const backups: string[] = [];
   const taken = new Set<string>();
   for (const student of classTable.students.filter(getsFeedback)) {
     const stem = wordsOf(feedbackNameOf(student)).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
@@ -96,26 +107,52 @@ export async function writeFeedback(
     for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}${ENDING}`;
     taken.add(name);
 
-    await writeText(join(folder, name), feedbackText(await feedbackFor(student)));
+    const reference = referenceLine({ ...run, uploads: hashesOfUploads(student) });
+    const text = `${feedbackText(await feedbackFor(student))}\n${reference}\n`;
+
+    const backup = backUpUnlessEqual(join(folder, name), text, earlier);
+    if (backup !== undefined) backups.push(backup);
+    await writeText(join(folder, name), text);
   }
+  reportKept('Earlier feedback that differs', backups);
 
-  await setAsideOthers(folder, taken);
-}
+  const moved: string[] = [];
+  for (const path of await otherFilesIn(folder, taken)) {
+    const bytes = await reading(path, () => readFile(path));
+    if (!isOutdated(tolerantDecoder(bytes).decode(bytes), run, title)) continue;
 
-/** After a match has changed, a file from an earlier run may have a classmate's work under this student's name. */
-async function setAsideOthers(folder: string, written: ReadonlySet<string>): Promise<void> {
-  // macOS may list a name with its accents decomposed.
-  const current = new Set(Array.from(written, (name) => name.normalize()));
-  const others = (await feedbackFilesIn(folder)).filter((name) => !current.has(name.normalize()));
-  if (others.length === 0) return;
-
-  const earlier = join(folder, 'earlier');
-  await writing(earlier, mkdir(earlier, { recursive: true }));
-  for (const name of others) {
-    const path = join(folder, name);
-    checkReplaceable(path);
-    writeOutput(join(earlier, name), await writing(path, readFile(path)));
+    const backup = backUpUnlessEqual(path, '', earlier);
+    if (backup !== undefined) moved.push(backup);
     await writing(path, rm(path));
   }
-  warn(plain(`Feedback files that are not from this run: ${others.length}. They are now in ${earlier}`));
+  reportKept('Feedback for another assignment, or for an upload that now has another student,', moved);
+}
+
+async function otherFilesIn(folder: string, written: ReadonlySet<string>): Promise<string[]> {
+  // Some file systems ignore case, and decompose accents.
+  const keyOf = (name: string): string => name.normalize().toLowerCase();
+  const current = new Set(Array.from(written, keyOf));
+
+  const entries = await writing(folder, readdir(folder, { withFileTypes: true }));
+  return entries
+    .filter((entry) => entry.isFile() && entry.name.endsWith(ENDING) && !current.has(keyOf(entry.name)))
+    .map(({ name }) => join(folder, name));
+}
+
+/** Whether a file that this run has not written must go. It could have a classmate's work under a student's name. */
+function isOutdated(text: string, run: Reference, title: string): boolean {
+  const reference = referenceIn(text);
+
+  // Files of release 3.0 show only their assignment's title.
+  if (reference === undefined) return title !== '' && !text.split(/\r?\n/).includes(plain(title).trimEnd());
+
+  const isSameAssignment = reference.assignment.some((hash) => run.assignment.includes(hash));
+  return !isSameAssignment || reference.uploads.some((hash) => run.uploads.includes(hash));
+}
+
+function reportKept(what: string, [first, ...others]: readonly string[]): void {
+  if (first === undefined) return;
+
+  const more = others.length === 0 ? '' : `, and in ${plural(others.length, 'more file')} beside it`;
+  warn(plain(`${what} is now in ${first}${more}`));
 }

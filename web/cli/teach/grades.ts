@@ -36,7 +36,7 @@ import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { BYTE_ORDER_MARK } from '../../src/grading/csv';
 import type { AssignmentSummary, Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/assignment';
-import { bytesOf, reading, writeText } from '../files';
+import { bytesOf, reading, writeTable } from '../files';
 import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
@@ -47,7 +47,7 @@ import { matchOptions, waitingLines, withChosenMatches, type MatchChoices } from
 import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
 
 export const gradeOptions = {
-  grades: output('table', 'write a row per student, with the total; - prints it instead'),
+  grades: output('write a row per student, with the total; - prints it instead'),
   roster: input('a gradebook or class list as CSV or .xlsx, which --grades writes back as a filled-in CSV'),
   sheet: value(
     'NAME',
@@ -421,10 +421,10 @@ export async function writeGrades(
   if (feedback === undefined) return;
 
   // A project's tests have only their names.
-  if (assignment?.tests !== undefined) return writeFeedback(feedback, classTable, '');
+  if (assignment?.tests !== undefined) return writeFeedback(feedback, classTable, assignment);
 
   const allTitles = new Map([...(await titlesForStudents(classTable, wanted.graded?.own)), ...titles]);
-  await writeFeedback(feedback, classTableWith(allTitles), assignment?.title ?? '', wanted.graded);
+  await writeFeedback(feedback, classTableWith(allTitles), assignment, wanted.graded);
 }
 
 /** Says how the class list was read. */
@@ -467,7 +467,7 @@ const ASKS_DECIMAL_MARK =
 
 async function writeClassTable(classTable: ClassTable, wanted: GradeOutput, doubts: string[]): Promise<void> {
   const { file, gradebook, decimalMark } = wanted;
-  if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
+  if (!gradebook) return writeTable(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
 
   const refusal = (question: string) => new Failure(`${plain(question)}\nNo gradebook was written.`);
   const outOf = maximumFor(gradebook, classTable.maxPoints, wanted);
@@ -482,7 +482,7 @@ async function writeClassTable(classTable: ClassTable, wanted: GradeOutput, doub
   if (text === null) throw refusal(refusalOf(classList, column) ?? ASKS_DECIMAL_MARK);
 
   for (const warning of warnings) warn(plain(warning));
-  await writeText(file, text);
+  await writeTable(file, text);
   doubts.push(...differingLines(differing, classList));
 
   for (const note of notesOnColumns(classList, classTable)) warn(plain(note));

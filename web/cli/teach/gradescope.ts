@@ -30,11 +30,12 @@ import { unjudged, type Result } from '../../src/grading/results';
 import { exerciseNamedIn, isCode, withoutSteps } from '../../src/share/submission-files';
 import { readStepFile, STEPS } from '../../src/grading/steps';
 import { whole } from '../arguments';
+import { hasSameLines } from '../backups';
 import { command } from '../command';
 import { hidden, input, inputs, list, output, value } from '../options';
 import { loadCore } from '../core';
 import { exercises, titlesOf } from './exercises';
-import { checkReplaceable, readText, writeOutput, writeText, writing } from '../files';
+import { readText, writeOutput, writeText, writing } from '../files';
 import { filesIn, textOf, skippedNote, type Read } from './submissions';
 import { homeworkOf } from './homework';
 import { print, warn } from '../output';
@@ -64,7 +65,7 @@ export const gradescope = command({
       `when students see results: ${VISIBILITIES.join(', ')} (default: ${DEFAULT_VISIBILITY})`,
     ),
     grade: hidden(input('the submission to grade')),
-    out: hidden(output('grades', 'the results')),
+    out: hidden(output('the results')),
   },
   examples: [['Require one exercise', 'gradescope autograder.zip --expect two-leaders --salt-file salt.txt']],
   exitStatus: '0 if the autograder was written.',
@@ -75,8 +76,7 @@ export const gradescope = command({
     if (values.grade !== undefined && values.out !== undefined) {
       return grade(target, values.grade, values.out);
     }
-    if (target.endsWith('.zip'))
-      await checkOutputs([{ name: 'gradescope', path: target, kind: 'autograder' }], []);
+    if (target.endsWith('.zip')) await checkOutputs([{ name: 'gradescope', path: target }], []);
     if (!values.exercise && !values.expect && values.homework === undefined)
       throw new Failure(
         'gradescope needs the tasks and their points: pass --homework, --exercise or --expect',
@@ -139,14 +139,19 @@ function isGeneratedSet(id: string): boolean {
   }
 }
 
-/** The whole folder gets uploaded, so it may hold only an earlier autograder that nobody has changed. */
+/** The whole folder gets uploaded, so it may hold only an earlier autograder. */
 async function unpacked(target: string, files: AutograderFiles): Promise<void> {
   await mkdir(target, { recursive: true });
 
   const present = await glob('**', { cwd: target, dot: true });
   if (present.some((name) => !files.has(name)))
     throw new Failure(`${target} has other files than the autograder's: name a new folder`);
-  for (const name of present) checkReplaceable(join(target, name));
+
+  // A teacher may have added to a script. The scripts do not depend on the assignment.
+  for (const name of present.filter(isExecutable)) {
+    if (!hasSameLines(await readFile(join(target, name)), files.get(name)!))
+      throw new Failure(`${join(target, name)} is a script that differs from ours: name a new folder`);
+  }
 
   for (const [name, bytes] of files) {
     await mkdir(dirname(join(target, name)), { recursive: true });

@@ -1,4 +1,5 @@
 /** The command `merge`, which combines the `--json` results of several runs. A "shard" is one run's results. */
+import { statSync } from 'node:fs';
 import { decoded } from '../../src/files/decoded';
 import type { Item } from '../../src/grading/class/marks/items';
 import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks/marks';
@@ -11,6 +12,7 @@ import { loadCore } from '../core';
 import { readText } from '../files';
 import { output, type Values } from '../options';
 import { plain, warn } from '../output';
+import { refusal } from '../overwrite';
 import { pathKey } from '../paths';
 import { migratedResult } from './earlier-results';
 import { assignmentOf, gradeOptions, gradeOutputOf } from './grades';
@@ -20,7 +22,7 @@ import { Failure, OK, WRONG } from '../status';
 import { isAssignmentName } from '../../src/share/assignment-id';
 import { resultInJson } from './result-json';
 
-const OPTIONS = { ...resultOptions, junit: output('other', "write test's results as JUnit XML") };
+const OPTIONS = { ...resultOptions, junit: output("write test's results as JUnit XML") };
 
 type MergeValues = Values<typeof OPTIONS>;
 
@@ -56,6 +58,15 @@ export const merge = (programs?: ProgramResults): Command =>
     run: ({ values, positionals }) => mergeShards(positionals, values, programs),
   });
 
+/** In `merge --csv shard-*.jsonl`, the shell makes a shard the output. One that had nothing to do is empty. */
+function checkIsNoEmptyShard(values: MergeValues): void {
+  for (const name of ['csv', 'grades', 'gradescope', 'junit'] as const) {
+    const path = values[name] ?? '';
+    if (/\.(jsonl|ndjson)$/.test(path) && statSync(path, { throwIfNoEntry: false })?.size === 0)
+      throw refusal({ name: `--${name}`, path }, 'a shard without results');
+  }
+}
+
 async function mergeShards(
   positionals: string[],
   values: MergeValues,
@@ -63,6 +74,7 @@ async function mergeShards(
 ): Promise<number> {
   if (positionals.length === 0)
     throw new Failure('merge needs files that verify, search or test printed with --json');
+  checkIsNoEmptyShard(values);
   await checkFiles(values);
 
   const marksInFiles = await readMarks(values.marks);

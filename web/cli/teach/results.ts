@@ -14,7 +14,7 @@ import { isMissing } from '../../src/grading/class/class-table/class-table';
 import { asCsv, asCsvFile, byVerdict, solved, type Result } from '../../src/grading/results';
 import { pointsOf, type Points } from '../../src/share/assignment';
 import { flag, inputs, output } from '../options';
-import { checkWritable, writeText } from '../files';
+import { checkWritable, writeTable, writeText } from '../files';
 import {
   gradeOptions,
   missingResults,
@@ -35,8 +35,8 @@ import { resultAsJson } from './result-json';
 export const resultOptions = {
   ...gradeOptions,
   marks: inputs('your marks, overrides, accepted answers and matches, from "Save marks" on the page'),
-  csv: output('table', 'write the results as a CSV table; - prints it instead'),
-  gradescope: output('grades', 'write a results.json for Gradescope; - prints it instead'),
+  csv: output('write the results as a CSV table; - prints it instead'),
+  gradescope: output('write a results.json for Gradescope; - prints it instead'),
   json: flag('print one JSON object per line, which merge reads'),
 };
 
@@ -125,7 +125,7 @@ async function written(
 ): Promise<string[]> {
   const writes = [
     ...underWay,
-    ...(csv === undefined ? [] : [writeText(csv, csv === '-' ? asCsv(results) : asCsvFile(results))]),
+    ...(csv === undefined ? [] : [writeTable(csv, csv === '-' ? asCsv(results) : asCsvFile(results))]),
     ...(gradescope === undefined ? [] : [writeReport(gradescope, results, titles)]),
   ];
   const ended = await Promise.allSettled(writes);

@@ -1,12 +1,12 @@
 /** What the commands do to files and to the terminal: outputs, patterns, shards and control characters. */
-import { existsSync, linkSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { appendFileSync, linkSync, readFileSync, symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { zipSync } from 'fflate';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { writeOutput } from '../../cli/files';
+import { globSync } from 'tinyglobby';
+import { describe, expect, test } from 'vitest';
 import { expanded } from '../../cli/globs';
 import { harmless } from '../../cli/output';
-import { checkOutputs, type OutputKind } from '../../cli/overwrite';
+import { checkOutputs } from '../../cli/overwrite';
 import { unjudged } from '../../src/grading/results';
 import { randomBelow, seeds } from '../unit/random';
 import { inEmptyFolders, write } from './scratch';
@@ -45,7 +45,7 @@ describe('an output', () => {
     expect((await cli('verify ada.json --csv out --gradescope ./out')).stderr).toContain('both name');
   });
 
-  test('replaces what the same option wrote before', async () => {
+  test('replaces an earlier one, and keeps no backup of an equal table', async () => {
     write({ 'a.jsonl': solved('a') + solved('b'), 'scenario.json': '{"replicas": 1, "end_ms": 1}' });
     for (const line of [
       'merge a.jsonl --csv class.txt',
@@ -54,80 +54,96 @@ describe('an output', () => {
       const first = await cli(line);
       expect([first.stderr, await cli(line)]).toEqual(['', first]);
     }
-    const check = (path: string, kind: OutputKind) => checkOutputs([{ name: '--out', path, kind }], []);
-    writeOutput('played', (await cli('trace scenario.json --format playback')).stdout);
-    writeOutput('results', '{"score": 0}');
-    writeOutput('grader.zip', zipSync({ run_autograder: new Uint8Array(1), 'cli.mjs': new Uint8Array(1) }));
-    await check('grader.zip', 'autograder');
-    await check('played', 'playback');
-    await check('results', 'grades');
-    await expect(check('played', 'table')).rejects.toThrow('a playback');
-  });
 
-  test.each([
-    'merge a.jsonl --csv mine',
-    'merge a.jsonl --gradescope mine',
-    'merge a.jsonl --grades mine',
-    'merge a.jsonl --junit mine',
-    'explore --rule MajorityOfVoters --out mine',
-  ])('leaves a file of the user in "%s"', async (line) => {
-    const mine = 'Student,Midterm\nAda,97\n';
-    write({ 'a.jsonl': solved('a'), mine });
-
-    expect(await cli(line)).toEqual({
-      status: 2,
-      stdout: '',
-      stderr: expect.stringContaining('will not overwrite mine') as string,
+    write({
+      'class.txt': readFileSync('class.txt', 'utf8').replaceAll('\r\n', '\n'),
+      played: (await cli('trace scenario.json --format playback')).stdout,
+      'grader.zip': zipSync({ run_autograder: new Uint8Array(1) }),
+      'from-mktemp.jsonl': '',
     });
-    expect(readFileSync('mine', 'utf8')).toBe(mine);
+    expect((await cli('merge a.jsonl --csv class.txt')).stderr).toBe('');
+    for (const path of ['played', 'grader.zip', 'from-mktemp.jsonl'])
+      await checkOutputs([{ name: '--out', path }], []);
   });
 
-  test('of feedback is written again, unless the teacher has edited a file', async () => {
-    const line = 'merge a.jsonl --grades grades.csv --feedback notes';
-    write({ 'a.jsonl': solvedBy('Ada'), 'notes/plan.txt': 'mine' });
-    await cli(line);
-    expect((await cli(line)).stderr).not.toContain('overwrite');
+  test.each(['--csv', '--grades'])(
+    'of %s keeps each table that differs under a new number',
+    async (option) => {
+      const mine = 'Student,Midterm\nAda,97\n';
+      write({
+        'a.jsonl': solvedBy('Ada'),
+        'b.jsonl': solvedBy('Bo'),
+        'week.csv': mine,
+        'week.9.csv': 'older',
+      });
 
-    const name = readdirSync('notes').find((file) => file.endsWith('.feedback.txt'))!;
-    write({ [`notes/${name}`]: 'Well done!' });
-    rmSync('grades.csv');
-    expect(await cli(line)).toMatchObject({ status: 2, stderr: expect.stringContaining(name) as string });
-    expect([readFileSync(`notes/${name}`, 'utf8'), existsSync('grades.csv')]).toEqual(['Well done!', false]);
+      expect((await cli(`merge a.jsonl ${option} week.csv`)).stderr).toContain('now in week.10.csv');
+      await cli(`merge b.jsonl ${option} week.csv`);
+
+      const tables = ['week.9.csv', 'week.10.csv', 'week.11.csv', 'week.csv'].map((name) =>
+        readFileSync(name, 'utf8'),
+      );
+      expect(tables).toEqual(['older', mine, expect.stringContaining('Ada'), expect.stringContaining('Bo')]);
+    },
+  );
+
+  test('to /dev/stdout is printed', async () => {
+    write({ 'a.jsonl': solvedBy('Ada') });
+    expect(await cli('merge a.jsonl --grades /dev/stdout')).toEqual(await cli('merge a.jsonl --grades -'));
+  });
+});
+
+describe('a folder of feedback', () => {
+  const grade = (shard: string, more = '') => cli(`merge ${shard} --grades - --feedback notes${more}`);
+  const files = () => globSync('**/*.txt', { cwd: 'notes' }).sort();
+
+  test('keeps a file that the teacher has edited, and the classmates of a late student', async () => {
+    write({ class: solvedBy('Ada') + solvedBy('Bo'), late: solvedBy('Cy'), 'notes/plan.txt': 'mine' });
+    await grade('class');
+    appendFileSync('notes/ada.feedback.txt', 'Well done!');
+    await grade('late');
+    expect(files()).toEqual(['ada.feedback.txt', 'bo.feedback.txt', 'cy.feedback.txt', 'plan.txt']);
+
+    expect((await grade('class')).stderr).toContain('ada.feedback.1.txt');
+    expect(files().filter((name) => name.startsWith('earlier'))).toEqual(['earlier/ada.feedback.1.txt']);
+    expect(readFileSync('notes/earlier/ada.feedback.1.txt', 'utf8')).toContain('Well done!');
   });
 
-  test('of feedback does not stay under a student’s name after the work has gone to another', async () => {
-    const line = 'merge a.jsonl --roster list.csv --grades grades.csv --feedback notes --match Al.json=';
-    write({ 'a.jsonl': solvedBy('Al'), 'list.csv': 'Name\nAlan\nAlex\n' });
-    await cli(`${line}Alan`);
-    expect((await cli(`${line}Alex`)).stderr).toContain('not from this run: 1');
+  test('has no files for another assignment, even if the title is the same', async () => {
+    const points = { 'two-leaders': 10 };
+    const week = (identity: string, studentName: string) =>
+      solved(`${studentName}.json`, {
+        studentName,
+        exercise: 'two-leaders',
+        assignment: {
+          title: 'Homework',
+          points,
+          names: [{ identity, title: 'Homework', tasks: ['two-leaders'] }],
+        },
+      });
+    write({
+      first: week('a'.repeat(16), 'Ada'),
+      second: week('b'.repeat(16), 'Bo'),
+      'notes/old.feedback.txt': 'Old: 3 of 10 points\nQuiz\n',
+      'notes/same.feedback.txt': 'Same: 3 of 10 points\r\nHomework\r\n',
+    });
+    await grade('first');
+    await grade('second');
 
-    expect(readdirSync('notes').sort()).toEqual(['alex.feedback.txt', 'earlier']);
-    expect(readdirSync('notes/earlier')).toEqual(['alan.feedback.txt']);
+    expect(files()).toEqual([
+      'bo.feedback.txt',
+      'earlier/ada.feedback.1.txt',
+      'earlier/old.feedback.1.txt',
+      'same.feedback.txt',
+    ]);
   });
 
-  test('replaces an earlier one that was moved, but not one that was edited', async () => {
-    write({ 'a.jsonl': solved('a'), 'b.jsonl': solved('b'), 'empty.csv': '' });
-    await cli('merge a.jsonl --csv empty.csv');
-    renameSync('empty.csv', 'class.csv');
-    expect((await cli('merge b.jsonl --csv class.csv')).status).toBe(0);
+  test('has no work under a student’s name after it has gone to another', async () => {
+    write({ al: solvedBy('Al'), bo: solvedBy('Bo'), 'list.csv': 'Name\nAlan\nAlex\nBo\n' });
+    await grade('al bo', ' --roster list.csv --match Al.json=Alan');
+    await grade('al', ' --roster list.csv --match Al.json=Alex');
 
-    const edited = `${readFileSync('class.csv', 'utf8')}Ada,handed in on paper\n`;
-    write({ 'class.csv': edited });
-    expect((await cli('merge a.jsonl --csv class.csv')).status).toBe(2);
-
-    // The file may also change while a command runs.
-    expect(() => writeOutput('class.csv', 'new')).toThrow('will not overwrite');
-    expect(readFileSync('class.csv', 'utf8')).toBe(edited);
-  });
-
-  test('that could not be remembered is kept, and the refusal names the folder', () => {
-    write({ state: 'a file, so no folder can be made in it' });
-    vi.stubEnv('XDG_STATE_HOME', resolve('state'));
-    onTestFinished(() => void vi.unstubAllEnvs());
-
-    writeOutput('class.csv', 'first');
-    expect(() => writeOutput('class.csv', 'second')).toThrow(`cannot write to ${resolve('state')}`);
-    expect(readFileSync('class.csv', 'utf8')).toBe('first');
+    expect(files()).toEqual(['alex.feedback.txt', 'bo.feedback.txt', 'earlier/alan.feedback.1.txt']);
   });
 });
 

@@ -136,6 +136,6 @@ test('the autograder’s folder is written again, unless it has a file of the te
   expect([writes().status, writes().status]).toEqual([0, 0]);
 
   await writeFile(at('again/setup.sh'), 'mine');
-  expect(writes().stderr).toContain('will not overwrite');
+  expect(writes().stderr).toContain('setup.sh is a script that differs');
   expect(await readFile(at('again/setup.sh'), 'utf8')).toBe('mine');
 });

@@ -96,7 +96,7 @@ test('both have the same words, and the right answers only on request', async ({
 
     const pages = await saved(page, () => page.getByRole('button', { name: 'Feedback per student' }).click());
     const html = strFromU8(unzipSync(await readFile(pages))['ana.html']!);
-    expect(wordsOfPage(html)).toEqual(wordsOfText(text));
+    expect(wordsOfPage(html)).toEqual(wordsOfText(text.replace(/^Reference: .*/m, '')));
     return text;
   }
 

@@ -1,5 +1,5 @@
 /** `merge` on what the shards of `test --json` have printed. */
-import { writeText } from '../../../cli/files';
+import { writeTable, writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
 import { pathKey } from '../../../cli/paths';
 import { Failure, WRONG } from '../../../cli/status';
@@ -179,7 +179,7 @@ export async function outputTested(
   const isLost = hasLostLine && parts[0]!.result.shard === undefined;
   const missing = isLost ? 'A line of results was cut off.' : merged.missing;
   if (junit !== undefined) await writeText(junit, asJunit(results, missing));
-  if (csv !== undefined) await writeText(csv, asCsvFile(results));
+  if (csv !== undefined) await writeTable(csv, asCsvFile(results));
   if (json === true) await print(results.map((result) => `${JSON.stringify(result)}\n`).join(''));
   else if (csv !== '-') await printColored(textOf(results));
 

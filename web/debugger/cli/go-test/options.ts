@@ -32,7 +32,7 @@ export const TEST_OPTIONS = {
   against: input('compare the failure rates with those that --json saved earlier'),
   ...grouped('For MIT 6.5840', {
     open: flag('show the most frequent failure, or the run of --seed, on the page'),
-    out: output('playback', 'save the run that --open would show, as a file for the page'),
+    out: output('save the run that --open would show, as a file for the page'),
     ...SITE_OPTIONS,
     variables: VARIABLES_OPTION,
     'no-explain': flag('do not look for the cause of a failure'),
@@ -55,8 +55,8 @@ export const TEST_OPTIONS = {
   ...grouped('For CI and for a class', {
     unsandboxed: UNSANDBOXED_OPTION,
     json: flag('print one JSON object per folder'),
-    junit: output('other', 'also write the results as JUnit XML'),
-    'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),
+    junit: output('also write the results as JUnit XML'),
+    'csv-file': output('also write a row per folder and test as CSV for Excel'),
     logs: value('FOLDER', 'save failure logs here (default: your cache folder)'),
     shard: value(
       'I/N',

@@ -1,7 +1,7 @@
 /** Keeps logs in the user's cache, so that no file in their repository changes. */
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { checkReplaceable, why, writeOutput } from '../../../cli/files';
+import { why } from '../../../cli/files';
 import { harmless, warn } from '../../../cli/output';
 import { inRecord, nameFor } from '../record/folder-record';
 import { replaceFile } from '../../../cli/replace-file';
@@ -37,16 +37,14 @@ export class Logs {
     if (written?.leftOut)
       text += `\nFiles that were too many, too large or unreadable to keep: ${written.leftOut}\n`;
 
-    const write = this.#isChosen ? writeOutput : replaceFile;
     try {
-      if (this.#isChosen) checkRemovable(files);
       mkdirSync(this.#folder, { recursive: true });
-      write(log, harmless(text));
+      replaceFile(log, harmless(text));
       saved.log = log;
-      rmSync(files, { recursive: true, force: true });
+      if (!this.#isChosen) rmSync(files, { recursive: true, force: true });
       for (const [path, content] of written?.contents ?? []) {
         mkdirSync(dirname(join(files, path)), { recursive: true });
-        write(join(files, path), content);
+        replaceFile(join(files, path), content);
         saved.files = files;
       }
     } catch (failure) {
@@ -60,13 +58,6 @@ export class Logs {
   delete(log: string | undefined): void {
     if (log !== undefined) deleteLog(log);
   }
-}
-
-/** Fails if the user has changed or added a file in this folder. */
-function checkRemovable(folder: string): void {
-  if (!existsSync(folder)) return;
-  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
-    checkReplaceable(join(folder, path));
 }
 
 function deleteLog(log: string): void {

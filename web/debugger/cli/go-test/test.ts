@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { command, type Command } from '../../../cli/command';
 import { refuseClass } from '../class-code';
 import { loadCore } from '../core';
-import { writeText } from '../../../cli/files';
+import { writeTable, writeText } from '../../../cli/files';
 import { Workspace } from '../go/workspace';
 import { print, warn } from '../../../cli/output';
 import { pathKey } from '../../../cli/paths';
@@ -164,5 +164,5 @@ async function writeFiles(
   const untested = planned - results.length;
   const missing = untested > 0 ? `${untested} of ${planned} folders were not tested.` : undefined;
   if (values.junit !== undefined) await writeText(values.junit, asJunit(results, missing));
-  if (values['csv-file'] !== undefined) await writeText(values['csv-file'], asCsvFile(results));
+  if (values['csv-file'] !== undefined) await writeTable(values['csv-file'], asCsvFile(results));
 }

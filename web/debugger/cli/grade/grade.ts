@@ -48,7 +48,7 @@ export const grade = command({
         'run a Python or JavaScript file in virtual time: tests take seconds, and each seed is reproducible. There is no sandbox',
       ),
       variables: VARIABLES_OPTION,
-      record: output('playback', "save one test and seed's run for the page"),
+      record: output("save one test and seed's run for the page"),
     }),
     ...grouped('For the built-in Raft', {
       profile: {

@@ -1,5 +1,5 @@
 /** `merge` on what the shards of `search --json` have printed. */
-import { writeText } from '../../../cli/files';
+import { writeTable } from '../../../cli/files';
 import { print, warn } from '../../../cli/output';
 import { Failure, WRONG } from '../../../cli/status';
 import { STATUS, Table, type Searched } from './table';
@@ -42,7 +42,7 @@ export async function outputSearched(
     csv === '-' ? 'csv' : 'text',
   );
   const rows = all.map((one) => table.add(one)).join('');
-  if (csv !== undefined && csv !== '-') await writeText(csv, table.file);
+  if (csv !== undefined && csv !== '-') await writeTable(csv, table.file);
   await print(json === true ? all.map((one) => `${JSON.stringify(one)}\n`).join('') : table.head + rows);
   const expected = all.reduce((max, { inAllShards }) => Math.max(max, Number(inAllShards) || 0), 0);
   // Shards say how many results there are in all. Without that number, a lost line may be the only sign.

@@ -12,7 +12,7 @@ const COMMON = {
     'N',
     `try N schedules (default: ${DEFAULT_SCHEDULES}; ${BUILT_IN_SCHEDULES} for the built-in Raft)`,
   ),
-  out: output('bug', 'save the first bug in the list, to open on the page or to rerun with --again'),
+  out: output('save the first bug in the list, to open on the page or to rerun with --again'),
   faults: value(
     'LIST',
     `for Python and JavaScript, choose from ${OFFERED_FAULTS.join(', ')}. For the built-in Raft, add ${HOST_FAULTS.join(', ')}`,
@@ -45,7 +45,7 @@ const FOR_PROGRAMS = {
   ...grouped('For a class', {
     unsandboxed: UNSANDBOXED_OPTION,
     csv: flag('print the table as CSV'),
-    'csv-file': output('table', 'also write the table as CSV for Excel'),
+    'csv-file': output('also write the table as CSV for Excel'),
     shard: value(
       'I/N',
       'split the programs into N shards, and search only shard I; merge combines the results',

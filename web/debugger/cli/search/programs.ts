@@ -15,7 +15,7 @@ import { programFile } from '../../../src/share/shared-program';
 import { whole } from '../../../cli/arguments';
 import { refuseClass } from '../class-code';
 import { loadCore } from '../core';
-import { writeText } from '../../../cli/files';
+import { writeTable, writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
 import { checkIsNoInput } from '../../../cli/overwrite';
 import { askedFromHere } from '../show/last-failure';
@@ -117,7 +117,7 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
   let status = OK;
   const inAllShards = shard !== undefined && { inAllShards: keys.length };
   // An empty shard has a table too.
-  if (csvFile !== undefined && folders.length === 0) await writeText(csvFile, table.file);
+  if (csvFile !== undefined && folders.length === 0) await writeTable(csvFile, table.file);
   for (const [nth, folder] of folders.entries()) {
     stage.prefix = folders.length > 1 ? `[${nth + 1}/${folders.length}] ` : '';
     const planned = plans.get(folder)!;
@@ -137,7 +137,7 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
     else await print(interrupt.aborted ? `${outcome.error}\n` : `${headingOf(outcome.result)}.\n`);
     if ('error' in outcome && !hasRows && (json || !interrupt.aborted)) warn(outcome.error);
     // After each row, so that a search that is stopped keeps its rows.
-    if (csvFile !== undefined) await writeText(csvFile, table.file);
+    if (csvFile !== undefined) await writeTable(csvFile, table.file);
     if (interrupt.aborted) {
       if (folders.length > 1) warn(stoppedAmong(nth, folders));
       return INTERRUPTED;

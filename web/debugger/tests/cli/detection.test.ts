@@ -169,7 +169,7 @@ test('the grader is never started as the replica, and a stray file does not hide
 test('an option that fits none of the programs is refused, and a program keeps the files that it reads', async () => {
   write({ 'ada/replica.js': 'class Replica extends Server {} // limits.txt', 'ada/limits.txt': '5' });
   expect((await cli('search ada --part A')).stderr).toContain('--part does not apply to this code (CS 3700');
-  expect((await cli('search ada --out ada/limits.txt')).stderr).toContain('will not overwrite');
+  expect((await cli('search ada --out ada/limits.txt')).stderr).toContain('which is an input');
   expect(readFileSync('ada/limits.txt', 'utf8')).toBe('5');
   expect((await cli('open ada')).stderr).toContain('drop it on the page');
 });

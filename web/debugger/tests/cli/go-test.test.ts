@@ -1,5 +1,5 @@
 /** `test` and `merge` with a fake test binary. programs/go-test.test.ts has the real one. */
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Window } from 'happy-dom';
@@ -424,21 +424,22 @@ test('a damaged shard gives a message or a result, and never a crash or a pass',
   }
 });
 
-test('--logs replaces its earlier logs and files, but none that the user has changed', async () => {
+test('--logs replaces its earlier logs and files, and deletes nothing', async () => {
   const line = 'test raft --run Rare --count 1 --logs logs';
   behavior = () => ({
     ...failed('wrong'),
     written: { contents: new Map([['state.txt', Buffer.from('state')]]), leftOut: 0 },
   });
   const { log, files } = (await json(line)).tests[0]!.groups[0]!;
-  expect((await run(line)).stderr).not.toContain('overwrite');
+  const paths = [log!, join(files!, 'state.txt'), join(files!, 'notes.txt')];
+  for (const path of paths) write({ [path]: 'mine' });
 
-  for (const path of [log!, join(files!, 'state.txt'), join(files!, 'notes.txt')]) {
-    write({ [path]: 'my notes' });
-    expect((await run(line)).stderr).toContain(`will not overwrite ${path}`);
-    expect(readFileSync(path, 'utf8')).toBe('my notes');
-    rmSync(path);
-  }
+  await run(line);
+  expect(paths.map((path) => readFileSync(path, 'utf8'))).toEqual([
+    expect.stringContaining('wrong'),
+    'state',
+    'mine',
+  ]);
 });
 
 test('examples and fuzz tests are listed as not run', async () => {
