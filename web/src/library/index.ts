@@ -22,7 +22,7 @@ export { checkLinearizable } from './linearizability';
 export type * from './linearizability';
 export { measure } from './measure';
 export type { MeasuredRun, Measurement, MeasureOptions } from './measure';
-export { parseRequest } from '../panels/command/parse';
+export { parseRequest } from '../engine/words/parse-request';
 export { RemoteClient } from './remote/client';
 export { InvitationRequest, Replica } from './replica';
 export type { InvitationOutput, RaftSettings } from './replica';

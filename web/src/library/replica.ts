@@ -168,10 +168,10 @@ function startCore(options: Options, now: number): Core {
   if (typeof create !== 'boolean')
     throw new Refused({ place: 'options.create', message: 'expected true or false' });
 
-  let hasWrites = false;
+  let writeCount = 0;
   function* writes(): Generator<Write> {
     for (const write of durable) {
-      hasWrites = true;
+      writeCount++;
       yield write;
     }
   }
@@ -180,7 +180,7 @@ function startCore(options: Options, now: number): Core {
   const forCore = isIterable(durable) ? others : { ...others, durable };
   const started = new Core(forCore, isIterable(durable) ? writes() : [], core.freshSeed(), now);
 
-  const message = whyNoStart(create, hasWrites || Boolean(others.join));
+  const message = whyNoStart(create, writeCount > 0 || Boolean(others.join));
   if (message === undefined) return started;
 
   started.free();

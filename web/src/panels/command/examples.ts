@@ -4,7 +4,7 @@ import { ROLE } from '../../engine/protocol/protocol';
 import { frame, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { nextPut } from '../client/quick-request';
-import { typed } from './parse';
+import { typed } from '../../engine/words/parse-request';
 import { nextClient } from './send';
 
 export interface Example {

@@ -10,8 +10,8 @@ import { line, ownKey, useAsked } from '../client/next-request';
 import { room } from '../view';
 import { examplePut, examples } from './examples';
 import css from './field.css?inline';
-import { hasSeveralLines, ONE_AT_A_TIME } from './habits';
-import { splitPrefix } from './parse';
+import { hasSeveralLines, ONE_AT_A_TIME } from '../../engine/words/request-habits';
+import { splitPrefix } from '../../engine/words/parse-request';
 import { returnFocusAfterActions } from './return-focus';
 import { sendLine, type Refusal } from './send';
 

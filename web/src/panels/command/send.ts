@@ -10,8 +10,8 @@ import { openDialog } from '../../ui/dialogs';
 import { sendRequest, type Request } from '../client/quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
 import { hasTask } from '../view';
-import { asksForAllKeys } from './habits';
-import { parseRequest, splitPrefix } from './parse';
+import { asksForAllKeys } from '../../engine/words/request-habits';
+import { parseRequest, splitPrefix } from '../../engine/words/parse-request';
 
 /** Why a line was not sent. It has no text if the run has refused the request, because a notice then says why. */
 export interface Refusal {

@@ -1,6 +1,6 @@
 /** Lines of the request field, from their text to the run's actions. */
 import { describe, expect, test } from 'vitest';
-import { parseRequest, typed } from '../../../src/panels/command/parse';
+import { parseRequest, typed } from '../../../src/engine/words/parse-request';
 import { FREE_PLAY, newRun } from '../../../src/state/run/scenarios';
 import { randomBelow, seeds } from '../random';
 import { realPage } from '../real-page';

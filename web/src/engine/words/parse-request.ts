@@ -1,8 +1,8 @@
 /** Reads a typed request: "put color dark red", "put x=1", `cas lock "" me`, "C2 to S1: get color by lease". */
-import type { Op, ReadWay } from '../../engine/protocol/protocol';
-import { wellFormed } from '../../ui/format';
-import type { Request } from '../client/quick-request';
-import { habitHint } from './habits';
+import type { Action, Op, ReadWay } from '../protocol/protocol';
+import { habitHint } from './request-habits';
+
+type Request = Extract<Action, { do: 'request' }>;
 
 /** The core's limit on a key or a value. */
 const MAX_BYTES = 10_000;
@@ -36,7 +36,7 @@ export function splitPrefix(line: string) {
 
 /** The request, or one sentence that says what is wrong. The caller checks that its client and its replica exist. */
 export function parseRequest(line: string): Request | string {
-  if (wellFormed(line) !== line) return 'The text contains half of a character, so type that part again.';
+  if (/\p{Surrogate}/u.test(line)) return 'The text contains half of a character, so type that part again.';
 
   const { client = 'C1', to = 'leader', command } = splitPrefix(line);
   const hint = habitHint(command);
