@@ -85,7 +85,7 @@ test('only a leader that a quorum confirms answers a request for an invitation',
   const spare = '0004';
   const all = [...IDS, spare];
   const cluster = new Cluster();
-  const start = (id: string, options = {}) =>
+  const start = (id: string, options: object = { create: true }) =>
     cluster.start(id, { peers: all.filter((other) => other !== id), ...options });
 
   for (const id of all) start(id);
