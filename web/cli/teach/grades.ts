@@ -3,6 +3,7 @@ import {
   canAddColumn,
   columnFor,
   columnNamed,
+  columnWithTotals,
   fillGradebook,
   gradeColumns,
   knownMaximum,
@@ -465,10 +466,27 @@ function maximumFor(
 const ASKS_DECIMAL_MARK =
   'The class list has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
 
-async function writeClassTable(classTable: ClassTable, wanted: GradeOutput, doubts: string[]): Promise<void> {
-  const { file, gradebook, decimalMark } = wanted;
-  if (!gradebook) return writeTable(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
+/** Grading again must not add a second column beside the one that the first run has filled. */
+function withEarlierColumn(gradebook: Gradebook, classTable: ClassTable, wanted: GradeOutput): Gradebook {
+  if (gradebook.column.index !== null || wanted.listOptions?.columnName !== undefined) return gradebook;
 
+  const earlier = columnWithTotals(gradebook.classList, classTable, (column) => {
+    const maximum = maximumFor({ ...gradebook, column }, classTable.maxPoints, wanted);
+    return typeof maximum === 'number' ? maximum : classTable.maxPoints;
+  });
+  if (earlier === undefined) return gradebook;
+  if (earlier.isCertain) return { ...gradebook, column: earlier.column };
+
+  const question = `"${earlier.column.heading}" may already have this assignment's grades. Give --column that heading, or a new name.`;
+  throw new Failure(`${plain(question)}\nNo gradebook was written.`);
+}
+
+async function writeClassTable(classTable: ClassTable, wanted: GradeOutput, doubts: string[]): Promise<void> {
+  const { file, decimalMark } = wanted;
+  if (!wanted.gradebook)
+    return writeTable(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
+
+  const gradebook = withEarlierColumn(wanted.gradebook, classTable, wanted);
   const refusal = (question: string) => new Failure(`${plain(question)}\nNo gradebook was written.`);
   const outOf = maximumFor(gradebook, classTable.maxPoints, wanted);
   if (typeof outOf === 'string') throw refusal(outOf);

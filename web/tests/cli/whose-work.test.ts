@@ -249,8 +249,11 @@ async function mergeCommand(results: readonly Result[], marks: readonly Mark[]):
   return ['merge', file, '--marks', await write('marks.json', marksFileOf(marks))];
 }
 
-async function gradebookOptions(list: string | Uint8Array): Promise<string[]> {
-  const columns = ['--student-column', 'ID', '--student-column', 'Name', '--column', 'Week 5'];
+async function gradebookOptions(
+  list: string | Uint8Array,
+  column = ['--column', 'Week 5'],
+): Promise<string[]> {
+  const columns = ['--student-column', 'ID', '--student-column', 'Name', ...column];
   return ['--roster', await write('list', list), ...columns, '--out-of', '70', '--grades', '-'];
 }
 
@@ -306,6 +309,21 @@ test.for(FEW_WEEKS)('law 12: grading again changes no cell, with $kind (seed $se
   expect(kept.stdout).toBe(edited);
   expect(kept.stderr.match(/--replace-grade \w+/g)).toEqual([`--replace-grade ${id}`, '--replace-grade all']);
   expect((await gradeInto(edited, '--replace-grade', kind.seed % 2 ? id! : 'all')).stdout).toBe(saved);
+});
+
+test('grading again finds the column “Grade”, and asks once the teacher has edited it', async () => {
+  const [week, marks] = await markedWeek(FEW_WEEKS[0]!);
+  const command = await mergeCommand(resultsOf(week), marks);
+  const gradeInto = async (list: string | Uint8Array) =>
+    call([...command, ...(await gradebookOptions(list, []))]);
+
+  const { stdout } = await gradeInto(listFileOf({ ...week, list: 'table' }));
+  const saved = stdout.replace(/[^,\r\n]+(?=\r?\n)/, 'Grade');
+  expect(saved).toContain(',Grade');
+  expect((await gradeInto(saved)).stdout).toBe(saved);
+
+  const edited = await gradeInto(saved.replace(/,[\d.]+(?=\r?\n)/, ',0.01'));
+  expect([edited.stdout, edited.stderr]).toEqual(['', expect.stringContaining('Give --column')]);
 });
 
 /** Law 10. */

@@ -18,7 +18,12 @@ export function verify(texts: readonly string[]): Map<string, Judgement> {
   const folder = mkdtempSync(join(tmpdir(), 'answers-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const files = new Map([...new Set(texts)].map((text, nth) => [`${nth}.json`, text]));
-  for (const [name, text] of files) writeFileSync(join(folder, name), text);
+  // Without the assignment's name, `verify` sets no file aside.
+  for (const [name, text] of files)
+    writeFileSync(
+      join(folder, name),
+      JSON.stringify({ ...(JSON.parse(text) as object), made_for: undefined }),
+    );
   writeFileSync(join(folder, 'week.course.json'), assignmentFileOf({ ...ASSIGNMENT, steps: [] }));
 
   const args = [CLI, 'verify', ...files.keys(), '--exercise', 'week.course.json', '--salt', SALT, '--json'];

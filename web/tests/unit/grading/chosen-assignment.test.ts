@@ -41,6 +41,20 @@ test.for(Object.entries(LAYOUTS))('a download of %s stays or goes as a whole', (
   expect(forChosenAssignment(first, [], GRADED).aside).toEqual([]);
 });
 
+test.for(['Moodle', 'Canvas'])('two downloads of %s in one folder are two downloads', (platform) => {
+  const zipOf = (week: number, nth: number): string =>
+    LAYOUTS[platform]!(week, NAMES[nth]!, nth).replace(/^[^/]+/, 'class');
+  const uploadsIn = (week: number, students: number[]): Result[] =>
+    students.map((nth) => answer(week, NAMES[nth]!, zipOf(week, nth)));
+
+  // The last student has skipped week 2.
+  const [first, second] = [uploadsIn(1, [0, 1, 2]), uploadsIn(2, [0, 1])];
+  expect(forChosenAssignment([...first, ...second], [], GRADED)).toMatchObject({
+    results: second,
+    aside: first,
+  });
+});
+
 test('a student who sent only a PDF goes with her download', () => {
   const results = [1, 2].map((week) => answer(week, 'Ann Lee', LAYOUTS['Moodle']!(week, 'Ann Lee', 0)));
   const skipped = [1, 2].map((week) =>

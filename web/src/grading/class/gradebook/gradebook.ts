@@ -292,6 +292,34 @@ export function fillGradebook(
   };
 }
 
+/**
+ * A column with a heading such as "Grade", in which at least half of the numbers are these totals. It may be from an
+ * earlier run, but is only `isCertain` if filling it in again would change nothing.
+ */
+export function columnWithTotals(
+  classList: ClassList,
+  table: ClassTable,
+  maximumFor: (column: GradeColumn) => number,
+): { column: GradeColumn; isCertain: boolean } | undefined {
+  const graded = table.students.filter(({ entry, total }) => entry !== null && total !== null);
+
+  for (const column of gradeColumns(classList)) {
+    if (!GRADE_HEADING.test(headingOf(column.heading))) continue;
+
+    const cells = graded
+      .map(({ entry, total }) => ({
+        before: classList.rows[entry!.row]![column.index!],
+        grade: gradeFor(total!, table.maxPoints, maximumFor(column)),
+      }))
+      .filter(({ before }) => !isExcused(before));
+    const filled = cells.filter(({ before }) => !isBlank(before));
+    const equal = filled.filter(({ before, grade }) => numberInCell(before) === grade);
+    if (equal.length > 0 && equal.length >= filled.length / 2)
+      return { column, isCertain: equal.length === cells.length };
+  }
+  return undefined;
+}
+
 function importWarnings(classList: ClassList, column: GradeColumn, max: number): string[] {
   const { platform, entries } = classList;
   const format = formatOf(platform);

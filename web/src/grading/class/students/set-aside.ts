@@ -1,6 +1,6 @@
 /**
- * Handles the files for other assignments that `forChosenAssignment` leaves: a wrong file in this week's export, the
- * exports of two weeks in one folder, and all of them if several assignments are `graded`. Each student should get one
+ * Handles the files for other assignments that `forChosenAssignment` leaves: a wrong file in this week's export, a few
+ * files of another export in the same folder, and all of them if several assignments are `graded`. Each student should get one
  * row. If she also has work for this assignment, her other files do not count, and a remark says so.
  */
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';

@@ -41,7 +41,7 @@ export function forChosenAssignment(
     ...indexBy(placed, ({ file, download }) =>
       download === undefined ? [] : [JSON.stringify([download, dropOf(file)])],
     ).values(),
-  ];
+  ].flatMap((folder) => downloadsIn(folder, isChosen, isOther));
 
   const hasChosen = (some: readonly Placed[]): boolean => some.some(({ file }) => isChosen(file));
   const hasOther = (some: readonly Placed[]): boolean => some.some(({ file }) => isOther(file));
@@ -73,6 +73,43 @@ export function forChosenAssignment(
     aside: results.filter((file) => aside.has(file)),
   };
 }
+
+/**
+ * Splits a folder into which several weeks' downloads were unpacked. One student may send two weeks' files, but if most
+ * of the class seems to have done so, the other week's uploads are a download of their own.
+ */
+function downloadsIn(
+  folder: Placed[],
+  isChosen: (file: Result) => boolean,
+  isOther: (file: Result) => boolean,
+): Placed[][] {
+  const uploads = [...indexBy(folder, ({ sender, bundle }) => [`${sender} ${bundle}`]).values()];
+  const hasChosen = (upload: Placed[]): boolean => upload.some(({ file }) => isChosen(file));
+  const chosen = uploads.filter(hasChosen).flat();
+  const others = uploads.filter((upload) => !hasChosen(upload)).flat();
+  const accounts = new Set(chosen.map(({ sender }) => sender));
+  const authors = new Set(chosen.map(authorOf));
+
+  const byWeek = indexBy(others, ({ file }) => (isOther(file) ? [file.made_for!.identity] : []));
+  const weeks = [...byWeek.values()].filter((week) => {
+    const again = week.filter((one) => authors.has(authorOf(one)));
+    const count = new Set(again.map(authorOf)).size;
+
+    // Moodle gives a student another number in each download.
+    const hasSecondAccount = again.some(({ file, sender }) => file.profile && !accounts.has(sender));
+    return count >= accounts.size / 2 && (count > 1 || hasSecondAccount);
+  });
+
+  // A damaged file or a PDF goes with the rest of its account's files.
+  const split = weeks.map((week) => {
+    const senders = new Set(week.map(({ sender }) => sender).filter((sender) => !accounts.has(sender)));
+    return [...week, ...others.filter(({ file, sender }) => !file.made_for && senders.has(sender))];
+  });
+  const moved = new Set(split.flat());
+  return [folder.filter((one) => !moved.has(one)), ...split];
+}
+
+const authorOf = ({ file }: Placed): string => `${keyOfName(file.studentName)} ${file.profile}`;
 
 /** The zips and files that are for the graded assignment, but were set aside with another assignment's download. */
 export function misplacedIn({ aside }: Separated, graded: readonly AssignmentName[] = []): string[] {
