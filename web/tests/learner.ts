@@ -64,3 +64,11 @@ export async function signs(she: Person, name: string): Promise<void> {
   await field.press('Enter');
   await she.seesNotice(new RegExp(`“${name}” gets a different run`));
 }
+
+/** Types the first name in a browser that already has work, and says that the work is hers. */
+export async function claimsWork(form: Locator, name: string): Promise<void> {
+  const field = form.getByLabel('Name or ID');
+  await field.fill(name);
+  await field.press('Tab');
+  await form.getByRole('button', { name: 'Yes, it is mine' }).click();
+}

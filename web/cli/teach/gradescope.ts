@@ -43,7 +43,7 @@ import { checkOutputs } from '../overwrite';
 import { asFile, asGradescope } from './results';
 import { saltOf, saltOptions } from './salt';
 import { Failure, OK } from '../status';
-import { assignmentWarnings, nameWarnings, uploadCheck } from './upload-check';
+import { assignmentWarnings, correctionNotes, nameWarnings, uploadCheck } from './upload-check';
 import { resultsOf, type Known } from './verify';
 
 export const gradescope = command({
@@ -184,7 +184,7 @@ async function grade(source: string, submission: string, out: string): Promise<n
   const report = asGradescope(results, {
     expected: settings.expected,
     points: settings.points,
-    remark: [skippedNote(found), ...warnings].join('\n').trim(),
+    remark: [skippedNote(found), ...warnings, ...correctionNotes(results)].join('\n').trim(),
     pointsByTask: settings.pointsByTask,
     automaticShares: await automaticShares(settings.own),
     titles,

@@ -19,6 +19,16 @@ export function nameWarnings(results: readonly Result[], uploaders: readonly Per
     .map((typed) => plain(`Check the name: ${names} uploaded work made under the name "${typed}".`));
 }
 
+/** The autograder sees no classmates, so only the teacher can tell whether an earlier name is one of theirs. */
+export function correctionNotes(results: readonly Result[]): string[] {
+  const notes = results.flatMap(({ generated_for: earlier, studentName }) =>
+    earlier === undefined
+      ? []
+      : plain(`Tasks were generated for "${earlier}", later corrected to "${studentName}".`),
+  );
+  return [...new Set(notes)];
+}
+
 export function assignmentWarnings(
   results: readonly Result[],
   graded?: readonly AssignmentName[],

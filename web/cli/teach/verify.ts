@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { readMetadata, submissionAt } from '../../src/grading/class/submissions/gradescope-metadata';
 import { skippedFile } from '../../src/grading/class/class-table/class-table';
+import { withCorrectedName } from '../../src/grading/corrected-name';
 import { identifiersOf, unjudged, unread, type Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/assignment';
 import type { Spellings } from '../../src/share/salt-spellings';
@@ -170,7 +171,8 @@ export async function* resultsOf(
   const results = pool.inOrder(read, async (thread, { file, text }) => {
     if (typeof text !== 'string') return unread(file, text);
     try {
-      return { file, ...(await thread.call('judge', [text, salts, own, earlier])), ...identifiersOf(text) };
+      const judged = await thread.call('judge', [text, salts, own, earlier]);
+      return { file, ...withCorrectedName(judged, text), ...identifiersOf(text) };
     } catch (failure) {
       return stop?.aborted ? null : unjudged(file, `the grader failed: ${(failure as Error).message}`);
     }

@@ -1,6 +1,6 @@
 /** The essay's page: figures, questions, and the reader's progress. */
 import { isOpenedAnew } from '../state/browser/storage';
-import { onAnotherStudent } from '../state/learner/student';
+import { hasNamedStudent, onAnotherStudent } from '../state/learner/student';
 import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure } from './mount';
@@ -15,6 +15,7 @@ export function startEssay(): void {
   for (const figure of document.querySelectorAll('figure.closing-puzzle')) watchPuzzle(figure);
   trackProgress(players);
   mountUnsavedWarning();
+  if (hasNamedStudent.peek()) void import('./whose-work').then(({ mountWhoseWork }) => mountWhoseWork());
   // Questions, figures and puzzles still show the last student's answers.
   onAnotherStudent(() => location.reload());
   addEventListener('hashchange', focusTarget);

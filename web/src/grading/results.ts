@@ -25,6 +25,8 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   override?: TaskOverride;
   /** The random ID of the student's profile. Files of release 2.0 or earlier have none. */
   profile?: string;
+  /** The name from which the task was generated, if the student has corrected her name since. */
+  generated_for?: string;
   /** The questions that the student had in a later version than their first. */
   edited_questions?: string[];
   /** The key of the file's upload, once the class table has formed them. A list of results has it only for a missing task. */

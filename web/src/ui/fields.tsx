@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import css from './fields.css?inline';
 import { readNumber, type Limits } from './format';
+import { absorbSecondClick } from './second-click';
 import type { SelectProps } from './select';
 import { Slider } from './slider';
 import { useId } from './use-id';
@@ -113,22 +114,65 @@ export function Switch({ on, set, children }: SwitchProps) {
 interface AskFirstProps {
   /** The button's class while it is not asking. */
   look?: string;
+  /** Names a button whose text does not, while it is not asking. */
+  label?: string;
+  title?: string;
+  disabled?: boolean;
   question: string;
-  loses(): boolean;
+  /** Says what will be lost, if the question is too short for that. */
+  explanation?: ComponentChildren;
+  /** By default, the button always asks. */
+  loses?: (() => boolean) | undefined;
   press(): void;
   children: ComponentChildren;
 }
 
-/** A button for irreversible actions. If work would be lost, the first press asks and the second confirms. */
-export function AskFirst({ look = '', question, loses, press, children }: AskFirstProps) {
+/**
+ * The button for every action that cannot be undone. If work would be lost, the first press asks and the second
+ * confirms. Neither a double click nor a held key counts as a second press.
+ */
+export function AskFirst(props: AskFirstProps) {
+  const { look = '', label, title, disabled, question, explanation, loses, press, children } = props;
   const asks = useSignal(false);
-  const pressed = (): void => {
-    asks.value = !asks.value && loses();
-    if (!asks.value) press();
-  };
+  const explanationId = useId();
+
+  function onClick(event: MouseEvent): void {
+    if (event.detail > 1) return;
+
+    asks.value = !asks.value && (loses?.() ?? true);
+    // Not every browser counts the taps of a double tap in `detail`.
+    if (asks.value) absorbSecondClick(event);
+    else press();
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.repeat && event.key === 'Enter') event.preventDefault();
+    if (event.key !== 'Escape' || !asks.value) return;
+
+    event.preventDefault();
+    event.stopPropagation();
+    asks.value = false;
+  }
+
+  const explains = asks.value && explanation !== undefined;
   return (
-    <button class={asks.value ? 'danger' : look} onClick={pressed} onBlur={() => (asks.value = false)}>
-      {asks.value ? question : children}
-    </button>
+    <>
+      <button
+        type="button"
+        class={asks.value ? 'danger' : look}
+        aria-label={asks.value ? undefined : label}
+        aria-describedby={explains ? explanationId : undefined}
+        title={asks.value ? undefined : title}
+        onBlur={() => (asks.value = false)}
+        {...{ disabled, onClick, onKeyDown }}
+      >
+        {asks.value ? question : children}
+      </button>
+      {explains && (
+        <p id={explanationId} role="alert">
+          {explanation}
+        </p>
+      )}
+    </>
   );
 }

@@ -216,6 +216,7 @@ test('a reload keeps a deleted branch deleted, and a rewound branch at its lengt
     .nth(1)
     .getByRole('button', { name: /Delete/ })
     .click();
+  await she.page.getByRole('button', { name: 'Delete it for good?' }).click();
   await expect.poll(branchesInHistory).toHaveLength(2);
 });
 

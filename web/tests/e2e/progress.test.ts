@@ -183,3 +183,38 @@ test('switching the language stays in the chapter', async ({ open }) => {
   await page.waitForURL(`${inject('pageAddress')}raft-zh.html#figure-8`);
   await expect.poll(() => page.locator('.contents [aria-current]').getAttribute('href')).toBe('#figure-8');
 });
+
+test('neither a double click nor a held key resets the progress', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  const done = page.getByText('1 of 12 chapters done');
+  await page.locator('.learn').waitFor();
+  await new Person(page).canBegin();
+  await dropsProgress(page, '.learn');
+  await done.waitFor();
+
+  const reset = page.getByRole('button', { name: 'Reset progress' });
+  const question = page.getByRole('button', { name: 'Reset chapters, levels and questions?' });
+  await reset.dblclick();
+  await question.press('Escape');
+
+  await reset.focus();
+  for (let repeat = 0; repeat < 4; repeat++) await page.keyboard.down('Enter');
+  await page.keyboard.up('Enter');
+  await question.waitFor();
+  await done.waitFor();
+
+  await question.click();
+  await done.waitFor({ state: 'detached' });
+});
+
+test('a chapter and “Write Raft” say whose work they show', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await page.getByRole('button', { name: 'Add yours' }).click();
+  await page.getByLabel('Name or ID').fill('Ann');
+  await page.getByRole('button', { name: 'Save name' }).click();
+
+  await page.goto(new URL('#write', page.url()).href);
+  await page.locator('.bench').getByText('Working as Ann').waitFor();
+  await page.goto(new URL('raft.html#log', page.url()).href);
+  await page.locator('#log').getByText('Working as Ann').waitFor();
+});

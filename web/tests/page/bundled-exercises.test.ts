@@ -1,7 +1,7 @@
 /** Solves bundled exercises of every kind, as a student would. */
 import { expect } from 'vitest';
 import { call } from '../command-line';
-import { chooses, exercise, listed, signs, worksAt } from '../learner';
+import { claimsWork, chooses, exercise, listed, signs, worksAt } from '../learner';
 import { does, leads, met, puts, splitsTheVote, stepsUntil } from '../parts/solutions';
 import type { Person } from '../person';
 import { test } from './page';
@@ -15,7 +15,7 @@ async function looksAt(she: Person, name: string): Promise<void> {
 /** Saves the submission under a name, and expects this verdict from the command line. */
 async function submits(she: Person, name: string, judged: RegExp): Promise<void> {
   await she.picks('Options', 'Save a submission');
-  await exercise(she).getByLabel('Name or ID').fill(name);
+  await claimsWork(exercise(she), name);
   const [download] = await Promise.all([
     she.page.waitForEvent('download'),
     exercise(she).getByRole('button', { name: 'Save submission' }).click(),

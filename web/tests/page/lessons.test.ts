@@ -72,7 +72,7 @@ test('a reload restores an exercise with all its work, even if its run fits in n
   visit,
 }) => {
   const she = await visit();
-  for (const [title, name] of [['Two leaders at once'], ['Find the bug', 'ada']] as const) {
+  for (const [title, name] of [['Find the bug', 'ada'], ['Two leaders at once']] as const) {
     await worksAt(she, title, name);
     await does(she, 'S3', 'i');
     await exercise(she)

@@ -117,7 +117,10 @@ test('exams are printed without their answers and seed, and keys with them', asy
   const she = await visit({ at: '#puzzles' });
   await she.page.evaluate(() => void (window.print = () => undefined));
   await dialog(she).getByRole('radio', { name: 'Print an exam' }).click();
-  for (const number of [3, 1]) await button(she, `Remove question ${number}`).click();
+  for (const number of [3, 1]) {
+    await button(she, `Remove question ${number}`).click();
+    await button(she, 'Remove it?').click();
+  }
   await dialog(she).getByLabel('Seed').fill('654321');
   await dialog(she).getByLabel('Variants').fill('2');
   await she.page.keyboard.press('Enter');

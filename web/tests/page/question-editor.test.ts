@@ -11,6 +11,7 @@ import {
   press,
   writesTheStraggler,
 } from '../parts/ask';
+import { claimsWork } from '../learner';
 import { dialogOf, saved, writesExercise } from '../parts/teach';
 import type { Person } from '../person';
 import { test } from './page';
@@ -81,7 +82,7 @@ test('a paused run becomes a task, and a student’s answers reach the gradebook
 
   await why.fill('<b>S2</b> repairs its log.');
   await card.getByText('In your submission: answered.').waitFor();
-  await card.getByLabel('Name or ID').fill('Ada Lovelace');
+  await claimsWork(card, 'Ada Lovelace');
   const zip = await saved(ada.page, () => press(card, 'Save submission'));
 
   const teach = await dialogOf(teacher.page);
@@ -223,7 +224,7 @@ test('two tasks without a run stay apart, and an edit from the assignment keeps 
   await why.waitFor({ state: 'detached' });
   await expect.poll(() => teacher.page.getByText('Removed question 1.').count()).toBe(0);
   await card.getByRole('radio', { name: 'No' }).check();
-  await card.getByLabel('Name or ID').fill('Cy');
+  await claimsWork(card, 'Cy');
   const zip = await saved(cy.page, () => press(card, 'Save submission'));
 
   // Cy's tick must follow its text to the other row.
@@ -255,7 +256,7 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
   const card = await opensTask(cy, /^Votes/);
   const answer = card.getByRole('group', { name: /How many votes/ }).getByRole('textbox');
   await answer.fill('2');
-  await card.getByLabel('Name or ID').fill('Cy');
+  await claimsWork(card, 'Cy');
   const savesZip = async () => readFile(await saved(cy.page, () => press(card, 'Save submission')));
   const first = await savesZip();
 

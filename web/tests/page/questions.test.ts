@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect } from 'vitest';
 import type { Assignment } from '../../src/share/assignment';
 import { assignmentFragment, readAssignmentFile } from '../../src/share/assignment-link';
+import { claimsWork } from '../learner';
 import { picksTasks, saved } from '../parts/teach';
 import { test } from './page';
 
@@ -38,10 +39,9 @@ test('a drawing and a change go into an assignment, and come back graded with so
   await list.getByRole('radio', { name: '2', exact: true }).check();
   await list.getByText('1 of 1 answered').waitFor();
   // Everyone gets the same drawing, so its answer stays when the name changes.
-  for (const name of ['An', 'Ann']) {
-    await list.getByLabel('Name or ID').fill(name);
-    await student.keyboard.press('Tab');
-  }
+  await claimsWork(list, 'Somebody');
+  await list.getByLabel('Name or ID').fill('Ann');
+  await student.keyboard.press('Tab');
   await list.getByRole('button', { name: 'Correct my name' }).click();
   const zip = await saved(student, () => list.getByRole('button', { name: 'Save submission' }).click());
   await list.getByText(/Not fully solved: “What if/).waitFor();

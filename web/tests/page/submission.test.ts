@@ -51,7 +51,7 @@ test('a student answers her own puzzles, and one file earns their points', async
     await list.getByRole('checkbox', { name: first!.puzzle.replicas[winner]!.name }).check();
   }
   await list.getByText('1 of 2 answered').waitFor();
-  await list.getByLabel('Name or ID').fill('Ann 123');
+  await list.getByLabel('Name or ID').fill('Annabelle');
   await student.keyboard.press('Tab');
   await list.getByRole('button', { name: 'Correct my name' }).click();
   await list.getByRole('button', { name: 'Go back to “Ann”' }).click();
@@ -132,7 +132,7 @@ test('after an answer changes, the page says to save again, and then to submit t
   await list.getByText(reminder).waitFor();
   await save();
 
-  await list.getByLabel('Name or ID').fill('Anne');
+  await list.getByLabel('Name or ID').fill('Annabelle');
   await page.keyboard.press('Tab');
   await list.getByRole('button', { name: 'Correct my name' }).click();
   await list.getByText(reminder).waitFor();

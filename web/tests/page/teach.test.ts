@@ -5,6 +5,7 @@ import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import type { Assignment } from '../../src/share/assignment';
 import { readAssignmentLink } from '../../src/share/assignment-link';
+import { claimsWork } from '../learner';
 import { call } from '../command-line';
 import { dialogOf, linkOfTeacher, SALT, saved, writesExercise } from '../parts/teach';
 import { Person } from '../person';
@@ -59,7 +60,7 @@ test('a teacher makes a link, a student solves its exercise, and the submission 
   const card = she.page.getByRole('region', { name: 'Exercise' });
   await card.getByText(/of 5 actions/).waitFor();
   await solves(she, card);
-  await card.getByLabel('Name or ID').fill('ada');
+  await claimsWork(card, 'ada');
   const submission = await saved(she.page, () =>
     card.getByRole('button', { name: 'Save submission' }).click(),
   );

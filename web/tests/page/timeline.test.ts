@@ -45,6 +45,7 @@ test('an action in the past starts a branch, and the old branch stays intact', a
   // The stage replaces the comparison again.
   await expect.poll(async () => (await she.replicas())[1]).not.toContain('down');
   await rows.nth(1).getByRole('button', { name: 'Delete Branch 1' }).click();
+  await rows.nth(1).getByRole('button', { name: 'Delete it for good?' }).click();
   await expect.poll(() => rows.count()).toBe(1);
 });
 

@@ -125,3 +125,43 @@ test('a name that two others have raises the question which of them is meant', a
   await opensPuzzles(page);
   await expect.poll(() => logs(page)).toContain('7 7 7');
 });
+
+test('the first name on existing work raises a question, and two people can become one', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  const draws = async (text: string) => {
+    await logsField(page).fill(text);
+    const stored = () =>
+      page.evaluate(() =>
+        Array.from({ length: localStorage.length }, (_, nth) =>
+          localStorage.getItem(localStorage.key(nth)!),
+        ).join(),
+      );
+    await expect.poll(stored).toContain(text.slice(4, 9));
+    await visits(page, '#learn');
+  };
+
+  await opensPuzzles(page);
+  await draws('S1: 7 7 7\nS2: 7\nS3: 7');
+  await presses(page, 'Add yours');
+  await line(page).getByLabel('Name or ID').fill('Mira');
+  await presses(page, 'Save name');
+  await presses(page, 'No, start empty');
+  await opensPuzzles(page);
+  await expect.poll(() => logs(page)).not.toContain('7 7 7');
+  await draws('S1: 8 8 8\nS2: 8\nS3: 8');
+
+  await presses(page, 'Someone else?');
+  await presses(page, 'I am listed twice…');
+  await presses(page, 'Combine with the work without a name');
+  await presses(page, 'Combine both for good?');
+  await page.getByText('Opened your progress').waitFor();
+
+  await opensPuzzles(page);
+  for (const [button, shown] of [
+    ['Undo', '7 7 7'],
+    ['Redo', '8 8 8'],
+  ] as const) {
+    await page.getByRole('main').getByRole('button', { name: button }).click();
+    await expect.poll(() => logs(page)).toContain(shown);
+  }
+});

@@ -169,8 +169,9 @@ async function loadTab() {
     async drop(zip: Uint8Array, side?: 'browser' | 'file'): Promise<string[]> {
       const record = strFromU8(unzipSync(zip)[RECORD_FILE]!);
       await modules.continueFrom(textsIn(zip).map((text) => ({ text, record })));
-      // She has worked in both browsers.
-      await modules.authorQuestion.value?.reply(true);
+      // She has worked in both browsers, under one name or none.
+      for (let asked; (asked = modules.authorQuestion.value);)
+        await asked.reply(asked.here === '' || asked.here === asked.inFile);
 
       const owner = modules.ownerIn(modules.currentAssignment.value);
       const titles = modules.differencesOf(owner).map(({ title }) => title);

@@ -46,7 +46,7 @@ test('a teacher’s link reopens the student’s code, and Write stays open afte
 
   await press(page, 'Steps and programs');
   await press(page, 'Delete week-2.js');
-  await press(page, 'Delete');
+  await press(page, 'Delete it for good?');
   await expect.poll(() => page.locator('.works li').count()).toBe(1);
   await page.reload();
   await press(page, 'Steps and programs');

@@ -5,6 +5,7 @@ import { expect } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { assignmentFragment } from '../../../src/share/assignment-link';
 import { textOfQuestion } from '../../../src/share/single-question';
+import { claimsWork } from '../../../tests/learner';
 import { dialogOf, saved } from '../../../tests/parts/teach';
 import { realCore } from '../../../tests/unit/real-core';
 import { test } from '../../../tests/e2e/browser';
@@ -47,7 +48,7 @@ test('the submission has the checked answer and the latest code, under the name 
   await list.getByText('Needs a check').waitFor();
   await list.getByRole('button', { name: 'Save submission' }).click();
   await list.getByText('Enter your name to save a submission.').waitFor();
-  await list.getByLabel('Name or ID').fill('Ada');
+  await claimsWork(list, 'Ada');
   const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
   await list.getByText(/Your latest code for “Answer a vote” has not passed Check/).waitFor();
 
@@ -121,7 +122,7 @@ for (const isAssigned of [true, false]) {
     await edit();
     if (!isAssigned) await page.locator('.workbench').getByRole('button', { name: 'Options' }).click();
     await page.getByText('Submit…').click();
-    await page.getByLabel('Name or ID').fill('Ada');
+    await claimsWork(page.locator('.workbench'), 'Ada');
     await saved(page, () => page.getByRole('button', { name: 'Save submission' }).click());
     await page.getByText(/Submit the newest file/).waitFor();
 

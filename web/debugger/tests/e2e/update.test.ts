@@ -195,9 +195,10 @@ test('a written answer, its mark and a draft of questions survive a replaced sit
   await press(student.page.getByRole('region', { name: 'Assignment' }), /^Majorities/);
   const card = student.page.getByRole('region', { name: 'Exercise' });
   const answer = card.getByRole('textbox', { name: /Why a majority/ });
+  await card.getByLabel('Name or ID').fill('Ann');
+  await card.getByLabel('Name or ID').press('Tab');
   await answer.fill('Any two overlap.');
   await card.getByText('In your submission: answered.').waitFor();
-  await card.getByLabel('Name or ID').fill('Ann');
 
   const total = () => teach.locator('.grades-table tbody th + td').innerText();
   const submitAndGrade = async (): Promise<void> => {

@@ -46,6 +46,7 @@ async function openLearn(stored: Record<string, string> = {}) {
   tab.leaveAssignment();
 
   const learn = {
+    ...(await import('../../../src/lessons/answers/names')),
     ...(await import('../../../src/lessons/answers/stored-work')),
     ...(await import('../../../src/lessons/path/chapter-progress')),
     ...(await import('../../../src/lessons/path/code-steps')),
@@ -85,7 +86,8 @@ function sitDown({ tab }: Page, name: string): void {
   tab.enterName(name);
   if (tab.pendingName.value === null) return;
 
-  if (tab.studentNamed(name) === undefined) tab.addStudent(name);
+  // Work without a name is hers.
+  if (tab.studentNamed(name) === undefined && tab.studentName.value !== '') tab.addStudent(name);
   else tab.acceptName(name);
 }
 
@@ -221,6 +223,7 @@ test.for(SEEDS)('two people get the same Learn page and code in an empty browser
   const other = await openLearn();
   for (const { file } of saved) {
     await other.open(file);
+    await other.tab.authorQuestion.value?.reply(false);
     const once = await other.everything();
     await other.open(file);
     const twice = await other.everything();
@@ -372,7 +375,8 @@ test.for(SEEDS)('two people keep all their work in every row, and only theirs: s
 
   async function open(page: Page, file: string): Promise<void> {
     await page.open(file);
-    await page.tab.authorQuestion.value?.reply(true);
+    const { name } = page.learn.readProgressFile(file) as SavedProgress;
+    for (let asked; (asked = page.tab.authorQuestion.value);) await asked.reply(asked.here === name);
 
     const once = await page.everything();
     await page.open(file);
@@ -464,6 +468,88 @@ test.for(SEEDS)('two people keep all their work in every row, and only theirs: s
   expect(await at(0, staying).save()).toBe(before);
 });
 
+/** What each person may type. Two are namesakes, one has a short name and a typo, and one types no name at first. */
+const SPELLINGS = [['Mira Voss', 'Mira', 'Mria Voss'], ['Mira Voss'], ['', 'Omar Diaz']];
+
+test.for(SEEDS)(
+  'no name gives work to another person, or hides it from its author: seed %i',
+  async (seed) => {
+    const below = randomBelow(seed);
+    const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)]!;
+
+    // The model knows whose each profile is, and which pieces of work it has.
+    type Profile = { person: number; pieces: Set<string> };
+    const places = [];
+    for (let nth = 0; nth < 2; nth++)
+      places.push({ page: await openLearn(), profiles: new Map<string, Profile>() });
+    const files: (Profile & { text: string })[] = [];
+
+    for (let turn = 0; turn < 40; turn++) {
+      const { page, profiles } = pick(places);
+      const { tab, learn } = page;
+      page.browser.use();
+
+      const person = below(SPELLINGS.length);
+      const own = [...profiles].filter(([, profile]) => profile.person === person).map(([id]) => id);
+      const name = pick(SPELLINGS[person]!);
+      const current = learn.student.value;
+
+      // She continues her work, or else types her name, and answers truthfully whether the open work is hers.
+      if (own.length > 0 && below(4) > 0) {
+        tab.continueAs(pick(own));
+      } else if (name === '' || learn.studentName.value === name) {
+        tab.addStudent(name);
+      } else {
+        tab.enterName(name);
+        if (tab.pendingName.value !== null && own.includes(current)) tab.acceptName(name, current);
+        else if (tab.pendingName.value !== null) tab.addStudent(name);
+      }
+
+      function profileOf(author: number): Profile {
+        const profile = profiles.get(learn.student.value) ?? { person: author, pieces: new Set() };
+        profiles.set(learn.student.value, profile);
+        expect(profile.person, `turn ${turn}`).toBe(author);
+        return profile;
+      }
+
+      const piece = `piece-${turn}-of-${person}`;
+      learn.recordAnswer(piece, true);
+      const { pieces } = profileOf(person);
+      pieces.add(piece);
+
+      const move = below(4);
+      const other = own.find((id) => id !== learn.student.value);
+      if (move === 0) files.push({ person, pieces: new Set(pieces), text: await page.save() });
+      if (move === 1 && other !== undefined) {
+        await learn.combineStudents(other, learn.student.value);
+        for (const moved of profiles.get(other)!.pieces) pieces.add(moved);
+        profiles.delete(other);
+      }
+      if (move === 2 && files.length > 0) {
+        const file = pick(files);
+        await page.open(file.text);
+        for (let asked; (asked = tab.authorQuestion.value);) {
+          const { here } = asked;
+          const id = [learn.student.value, ...profiles.keys()].find(
+            (one) => learn.shownNameOf(one) === here,
+          )!;
+          await asked.reply(profiles.get(id)!.person === file.person);
+        }
+
+        // Her own file never becomes a second person beside the work that she has open.
+        if (file.person === person) expect(profiles.has(learn.student.value), `turn ${turn}`).toBe(true);
+        for (const arrived of file.pieces) profileOf(file.person).pieces.add(arrived);
+      }
+
+      const piecesOf = (id: string) =>
+        new Set(tab.readWork(learn.learnerKey('essay', id))?.match(/piece-[\w-]+/g));
+      expect(new Map(learn.allStudents().map((id) => [id, piecesOf(id)])), `turn ${turn}`).toEqual(
+        new Map(Array.from(profiles, ([id, profile]) => [id, profile.pieces])),
+      );
+    }
+  },
+);
+
 describe('people', () => {
   const chaptersDone = ({ learn }: Page): number => learn.CORE.filter(learn.hasMark).length;
 
@@ -538,14 +624,13 @@ describe('people', () => {
 
   test('namesakes keep their numbers when one of them leaves', async () => {
     const page = await openLearn();
-    const { shownNameOf } = await import('../../../src/lessons/answers/names');
     sitDown(page, 'Dana');
     page.tab.addStudent('Dana');
     page.tab.addStudent('Dana');
 
     page.tab.continueAs(page.learn.FIRST_STUDENT);
     await page.tab.removeStudent();
-    expect(page.learn.allStudents().map(shownNameOf).sort()).toEqual(['Dana (2)', 'Dana (3)']);
+    expect(page.learn.allStudents().map(page.learn.shownNameOf).sort()).toEqual(['Dana (2)', 'Dana (3)']);
   });
 
   test('a file is offered to each of two namesakes, by her number', async () => {
@@ -864,6 +949,42 @@ describe('the file', () => {
       const { activities } = await learnPageOf(page);
       expect(activities).toContainEqual([page.learn.CORE[0]!.key, 'Got it right']);
     }
+  });
+});
+
+describe('a step that has passed', () => {
+  test('is solved when she returns to it', async () => {
+    const page = await openLearn();
+    const { hasPassed } = await import('../../workbench/steps/stepping');
+    sitDown(page, 'Ann');
+    await writeCode(page, '// passes', true);
+
+    sitDown(page, 'Bob');
+    expect(hasPassed.value).toBe(false);
+    sitDown(page, 'Ann');
+    await page.tab.editor.whenStored(() => page.tab.editor.openStep(STEPS[0]!, 'javascript'));
+    expect(hasPassed.value).toBe(true);
+  });
+
+  test('gives the last step its code, and not a later draft', async () => {
+    const page = await openLearn();
+    const { editor } = page.tab;
+    // The tab has its own copy of the steps.
+    const { STEPS: steps } = await import('../../../src/grading/steps');
+    await editor.whenStored(() => editor.openStep(steps[0]!, 'javascript'));
+    const starter = editor.draft.value!.files[editor.draft.value!.main]!;
+
+    await writeCode(page, starter.replaceAll('TODO', 'PASSED'), true);
+    await writeCode(page, starter.replaceAll('TODO', 'UNFINISHED'));
+    await editor.whenStored(() =>
+      editor.openStep(
+        steps.find(({ courseTests }) => courseTests)!,
+        'javascript',
+      ),
+    );
+
+    const code = JSON.stringify(editor.draft.value!.files);
+    expect([code.includes('PASSED'), code.includes('UNFINISHED')]).toEqual([true, false]);
   });
 });
 

@@ -39,7 +39,8 @@ type EditorTab = Awaited<ReturnType<typeof openWithEditor>>;
 async function sitDown(tab: EditorTab, name: string, assignment: Assignment): Promise<void> {
   tab.openAssignment(assignment);
   tab.enterName(name);
-  if (tab.pendingName.value !== null) tab.addStudent(name);
+  if (tab.studentNamed(name) === undefined) tab.addStudent(name);
+  else tab.acceptName(name);
   await tab.settle();
 }
 

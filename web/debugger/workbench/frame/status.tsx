@@ -14,6 +14,7 @@ import { showLine, tab } from '../draft';
 import { checkState } from '../checks/checking';
 import { isOfThisCode, searchPanel } from '../checks/panel';
 import { finding, isOutdated, isSameRun, onStage, replaying, starting, trouble, verdict } from '../running';
+import { hasPassed } from '../steps/stepping';
 import { areOutdated, firstFindingOf, results } from '../checks/testing';
 
 interface Props {
@@ -44,6 +45,7 @@ function hintFor({ step, main, files, test }: SharedProgram): string {
   if (step === undefined)
     return `Run starts ${main} in a sandbox with no network.${['Bugs', 'Progress'].includes(tab.value) ? '' : ' To search for bugs, open Bugs.'}`;
   if (searchPanel.outcome.value?.version === files) return '';
+  if (hasPassed.value) return 'Solved: this code has passed Check.';
   return files[main]?.includes('TODO')
     ? 'Write the parts marked TODO, then press Check.'
     : 'Press Check when you are ready.';

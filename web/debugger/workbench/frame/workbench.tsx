@@ -16,6 +16,8 @@ import { bundledScenarios } from '../../../src/state/run/scenarios';
 import { download } from '../../../src/ui/download';
 import { isFocusFree } from '../../../src/ui/focus';
 import { Icon } from '../../../src/ui/icons';
+import { shownNameOf } from '../../../src/lessons/answers/names';
+import { hasNamedStudent, student } from '../../../src/state/learner/student';
 import { ManualLink } from '../../../src/ui/manual-link';
 import { Menu } from '../../../src/ui/menu';
 import { Loading } from '../../../src/ui/loading';
@@ -107,6 +109,7 @@ export function Workbench() {
           <Icon name="close" />
         </button>
       </div>
+      {(isOverview || step !== null) && hasNamedStudent.value && <WhoseWork />}
       <StorageWarning />
       <VersionQuestion />
       {isOverview ? <Overview /> : null}
@@ -159,6 +162,16 @@ function useFocusOn(screen: unknown[]) {
     (code ?? find('.choices button') ?? find('.bench-head h2'))?.focus({ preventScroll: leadsToCode });
   }, [...screen, isLoaded.value]);
   return box;
+}
+
+/** A bookmark leads here without passing Learn. */
+function WhoseWork() {
+  const name = shownNameOf(student.value);
+  return (
+    <p class="bench-whose quiet-text">
+      {name === '' ? 'No name yet' : `Working as ${name}`} · <a href="#learn">Someone else?</a>
+    </p>
+  );
 }
 
 function OverviewHead() {

@@ -2,8 +2,9 @@
 import { computed, signal } from '@preact/signals';
 import { fileOfStep, readStep, stepVersionOf, type CodingStep } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
-import type { Language } from '../../../src/files/program';
-import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code';
+import type { Language, Program } from '../../../src/files/program';
+import { storePassedCode, migrateCode, passedCodeOf } from '../../../src/lessons/answers/code';
+import { isSameJson } from '../../../src/lessons/answers/same-json';
 import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/path/code-steps';
 import { room } from '../../../src/panels/view';
@@ -14,7 +15,8 @@ import { searchPanel } from '../checks/panel';
 import { searchDraft } from '../checks/search';
 import { forgetRun, leaveStage, openSchedule } from '../running';
 import { areOutdated, results, runTests } from '../checks/testing';
-import { earlierWorkOnStep, openWork, workOnStep } from '../storage/works';
+import { ownerOfStep } from '../storage/owned';
+import { earlierWorksOnStep, openWork, workOnStep } from '../storage/works';
 import { studentOf, type Owner } from '../../../src/lessons/answers/owner';
 
 export const solved = computed(() => solvedCodeSteps());
@@ -31,11 +33,25 @@ openWork.subscribe((work) => {
   if (work && program?.step) migrateCode(taskOf(program.step, work.owner), program);
 });
 
-/** The files that last passed their check. */
-const passed = signal<unknown>(null);
+/** Whether the code in the editor has passed the step's present check, in this visit or an earlier one. */
+export const hasPassed = computed(() => {
+  const [work, program] = [openWork.value, draft.value];
+  if (!work || !program?.step) return false;
 
-/** Whether the code in the editor has passed. */
-export const hasPassed = computed(() => passed.value === draft.value?.files);
+  const task = taskOf(program.step, work.owner);
+  const passed = passedCodeOf(task);
+  return passed !== null && passed.version === task.version && isSameJson(passed.files, program.files);
+});
+
+/** What a later step builds on: the code that passed, or else the latest. It may be from another assignment. */
+function writtenIn({ id }: CodingStep, language: Language): Program | undefined {
+  const main = fileOfStep({ id }, language);
+  const works = earlierWorksOnStep(id, main);
+
+  const owners = [ownerOfStep(id), ...works.map(({ owner }) => owner)];
+  const passed = owners.flatMap((owner) => passedCodeOf({ kind: 'code', owner, id }) ?? []);
+  return passed.find(({ files }) => main in files) ?? works[0]?.program.peek() ?? undefined;
+}
 
 export const showsTask = signal(false);
 
@@ -43,7 +59,6 @@ export const showsTask = signal(false);
 openWork.subscribe(() => (showsTask.value = room.peek() !== 'phone'));
 
 export function openStep(step: CodingStep, language: Language, anew = false): void {
-  const written = ({ id }: CodingStep) => earlierWorkOnStep(id, fileOfStep({ id }, language));
   const own = anew ? undefined : workOnStep(step.id, fileOfStep(step, language));
   const settings = { step: step.id, amongOurs: true, test: null, actions: [] };
   forgetRun();
@@ -51,7 +66,7 @@ export function openStep(step: CodingStep, language: Language, anew = false): vo
     reopen(own);
     change(settings);
   } else {
-    const starter = starterOf(step, language, (other) => written(other)?.program.peek() ?? undefined);
+    const starter = starterOf(step, language, (other) => writtenIn(other, language));
     replace({ ...starter, ...settings, meanings: {} });
   }
   const { main, files } = draft.peek()!;
@@ -61,7 +76,6 @@ export function openStep(step: CodingStep, language: Language, anew = false): vo
 export async function check(step: CodingStep): Promise<void> {
   const { main, files, step: named = step.id } = draft.peek()!;
   const { owner } = openWork.peek()!;
-  passed.value = null;
   const found = await searchDraft(planOf(step));
   if (found) tab.value = 'Bugs';
   if (found !== null) return;
@@ -73,7 +87,6 @@ export async function check(step: CodingStep): Promise<void> {
     true,
     files,
   );
-  passed.value = files;
   storePassedCode(taskOf(named, owner), { main, files });
   solveCodeStep(step.id, studentOf(owner));
   // Show the code at work. The CS 3700 tests take minutes, and the user may be watching something else by then.

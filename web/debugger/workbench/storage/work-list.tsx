@@ -1,12 +1,12 @@
 /** What the workbench shows of storage: the list of the user's programs, and a warning if the browser refuses them. */
-import { signal } from '@preact/signals';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { isSameJson } from '../../../src/lessons/answers/same-json';
-import { answerOf } from '../../../src/lessons/answers/store';
-import { readCodeSubmission, readProgramFile } from '../../../src/share/shared-program';
+import { passedCodeOf } from '../../../src/lessons/answers/code';
+import { readProgramFile } from '../../../src/share/shared-program';
 import { readStep, type CodingStep } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
+import { AskFirst } from '../../../src/ui/fields';
 import { plural } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
 import { atRisk, postponed, reopen, rivalVersions, saveAsFile, whenStored } from '../draft';
@@ -20,17 +20,11 @@ const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'sh
 /** A long list would push the starters and the steps out of sight. */
 const ROWS_AT_FIRST = 4;
 
-/** The work, or all unedited ones, that the user is asked about before they are deleted. */
-const deleting = signal<Work | 'unedited' | null>(null);
-
 const isEdited = ({ isOwn, program }: Work): boolean =>
   program.value === null || (isOwn && program.value.typed === true);
 
 export function WorkList() {
-  useEffect(() => {
-    void sync();
-    return () => (deleting.value = null);
-  }, []);
+  useEffect(() => void sync(), []);
   const [showsAll, setShowsAll] = useState(false);
   const available = works.value.filter(isAvailable);
   const hidden = works.value.filter((work) => isEdited(work) && !isAvailable(work));
@@ -50,12 +44,14 @@ export function WorkList() {
         <details>
           <summary>Opened, but not edited here ({unedited.length})</summary>
           <Rows of={unedited} />
-          {deleting.value === 'unedited' ? (
-            <Confirm what={plural(unedited.length, 'program')} of={unedited} />
-          ) : unedited.length > 1 ? (
-            <button class="quiet" onClick={() => (deleting.value = 'unedited')}>
+          {unedited.length > 1 ? (
+            <AskFirst
+              look="quiet"
+              question={`Delete ${plural(unedited.length, 'program')} for good?`}
+              press={() => deleteAll(unedited)}
+            >
               Delete these {unedited.length}…
-            </button>
+            </AskFirst>
           ) : null}
         </details>
       ) : null}
@@ -81,10 +77,8 @@ const Rows = ({ of }: { of: Work[] }) =>
 /** Whether this is the very code that has passed. A file may have brought a second version. */
 function hasPassed({ owner, program }: Work, { id, title }: CodingStep): boolean {
   const isBundled = typeof program.value!.step === 'string';
-  const answer = answerOf({ kind: 'code', owner, id, ...(!isBundled && { title }) });
-
-  const passed = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
-  return passed !== null && 'files' in passed && isSameJson(passed.files, program.value!.files);
+  const passed = passedCodeOf({ kind: 'code', owner, id, ...(!isBundled && { title }) });
+  return passed !== null && isSameJson(passed.files, program.value!.files);
 }
 
 function describe(work: Work): { name: string; about: string } {
@@ -132,40 +126,23 @@ function Row({ work }: { work: Work }) {
         >
           <Icon name="save" />
         </button>
-        <button
-          class="quiet square"
-          aria-label={`Delete ${name}`}
+        <AskFirst
+          look="quiet square"
+          label={`Delete ${name}`}
           title="Delete"
-          aria-expanded={deleting.value === work}
-          onClick={() => (deleting.value = deleting.value === work ? null : work)}
+          question="Delete it for good?"
+          press={() => deleteAll([work])}
         >
           <Icon name="close" />
-        </button>
+        </AskFirst>
       </div>
-      {deleting.value === work ? <Confirm what={work.program.value ? name : 'it'} of={[work]} /> : null}
     </li>
   );
 }
 
-function Confirm({ what, of }: { what: string; of: Work[] }) {
-  const cancel = useRef<HTMLButtonElement>(null);
-  useEffect(() => cancel.current?.focus(), []);
-  const confirm = (): void => {
-    deleting.value = null;
-    if (of.some((work) => work === openWork.peek())) forgetRun();
-    for (const work of of) void remove(work);
-  };
-  return (
-    <div class="bench-row listed confirm">
-      <span>Delete {what}? You cannot undo this.</span>
-      <button class="danger" onClick={confirm}>
-        Delete
-      </button>
-      <button ref={cancel} onClick={() => (deleting.value = null)}>
-        Cancel
-      </button>
-    </div>
-  );
+function deleteAll(chosen: readonly Work[]): void {
+  if (chosen.some((work) => work === openWork.peek())) forgetRun();
+  for (const work of chosen) void remove(work);
 }
 
 const REFUSALS = {

@@ -232,9 +232,9 @@ export const workOnStep = (step: unknown, main: string): Work | undefined =>
   worksOnStep(step).find((work) => hasFile(work, main));
 
 /** The same from any of the student's assignments, for a step that builds on an earlier one. */
-export function earlierWorkOnStep(step: unknown, main: string): Work | undefined {
+export function earlierWorksOnStep(step: unknown, main: string): Work[] {
   const student = studentOf(ownerOfStep(step));
-  return allOnStep(step).find((work) => studentOf(work.owner) === student && hasFile(work, main));
+  return allOnStep(step).filter((work) => studentOf(work.owner) === student && hasFile(work, main));
 }
 
 /** Stores a program. If its code is stored already, that work takes its test and seed. */

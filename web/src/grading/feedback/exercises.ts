@@ -118,7 +118,7 @@ async function explanationsOf(
 
 /** In a prediction and a bug hunt, each student has another right answer. Empty for other kinds. */
 async function ownAnswersOf(
-  { kind, studentName, exercise: id, parts }: Result,
+  { kind, studentName, generated_for, exercise: id, parts }: Result,
   submission: string,
   sources: Sources,
 ): Promise<string[]> {
@@ -135,7 +135,12 @@ async function ownAnswersOf(
   }
 
   const opened = answerOf(
-    await inquire(sources.core, { ask: 'open', exercise: text ?? id, key, studentName }),
+    await inquire(sources.core, {
+      ask: 'open',
+      exercise: text ?? id,
+      key,
+      studentName: generated_for ?? studentName,
+    }),
   );
   const { rules_off = [] } = JSON.parse(opened.scenario) as { rules_off?: string[] };
   return rules_off.map((rule) => `Your Raft lacked this rule: ${ruleSentence({ rule })}.`);

@@ -26,7 +26,8 @@ async function countedParts<Part>(
 ): Promise<Part[]> {
   const byFile = new Map<GradedFile, Part[]>();
   for (const row of new Set(cell.sources)) {
-    const { exercise: id, studentName, file } = row;
+    const { exercise: id, file } = row;
+    const studentName = row.generated_for ?? row.studentName;
     const whom = { exercise: sources.textOfTask(id) ?? id, key: sources.keyFor(id), studentName };
     const { answers } = JSON.parse(await sources.textOfFile(file)) as { answers?: unknown[] };
     byFile.set(row, await partsOf(whom, answers ?? []));

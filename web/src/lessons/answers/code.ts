@@ -63,6 +63,13 @@ function dateOfCode(task: CodeTask, draft: Program & { changedAt?: number }): nu
   return code === digestOfCode(draft) ? dateIn(at) : draft.changedAt;
 }
 
+/** The code that passed Check, in any version of the step. */
+export function passedCodeOf(task: CodeTask): CodeSubmission | null {
+  const answer = answerOf(task);
+  const read = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
+  return read !== null && 'files' in read ? read : null;
+}
+
 export interface StepCode {
   draft: Program | null;
   draftAt?: number | undefined;
@@ -87,10 +94,7 @@ export async function codeOf(task: CodeTask, inEditor?: Program): Promise<StepCo
   const isInAssignment = assignmentOf(task.owner) !== '';
   if (isInAssignment && (draft ?? answerOf(task)) !== null) updateRecord(task, {});
 
-  const answer = answerOf(task);
-  const read = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
-  const passed = read !== null && 'files' in read ? read : null;
-
+  const passed = passedCodeOf(task);
   const isEdited = draft !== null && passed !== null && digestOfCode(draft) !== digestOfCode(passed);
   const isOutdated = passed !== null && passed.version !== task.version;
   const draftAt = latest ? dateOfCode(task, latest) : undefined;

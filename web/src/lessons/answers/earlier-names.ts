@@ -18,8 +18,11 @@ export const storedNamesOf = (id: string): string => readWork(learnerKey('earlie
 export const isCorrectedIn = (words: string | undefined, name: string): boolean =>
   parseNames(words).getAll('corrected').includes(normalizeName(name));
 
+/** The latest first. */
+export const earlierNamesOf = (id: string): string[] => [...parseNames(storedNamesOf(id)).values()].reverse();
+
 export const isEarlierName = (name: string, id: string): boolean =>
-  [...parseNames(storedNamesOf(id)).values()].includes(normalizeName(name));
+  earlierNamesOf(id).includes(normalizeName(name));
 
 export function addEarlierName(kind: Kind, name: string, id: string): void {
   const list = parseNames(storedNamesOf(id));

@@ -9,11 +9,12 @@ import { idsOfTasks, nameOf } from '../../share/assignment';
 import { digest } from '../../share/digest';
 import { currentAssignment } from '../../site/assignment';
 import { generatedSetOf } from '../../share/generated-set';
-import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
+import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import type { LearnerKey } from '../../state/browser/stored-keys';
 import { solve } from '../state/progress';
-import { assignmentOf } from './owner';
+import { assignmentOf, keyOfOwner } from './owner';
 import { judgeAnswer, scored } from './score';
-import { questionIdsOf, withLatestGiven } from './questions';
+import { questionIdsOf, storeGiven, withGivenFrom, withLatestGiven, type Typed } from './questions';
 import { answerIn, answerOf, nameIn, recordOf, replaceAnswer, updateRecord, type Answer } from './store';
 import { answerKey, answerPrefix, hidesRule, isSameTypedName, needsName, type Answerable } from './task';
 
@@ -42,6 +43,28 @@ function isBetter(one: Answer, other: Answer | null): boolean {
 
 export function storeOutdated(task: Answerable, answer: Answer): void {
   if (isBetter(answer, recordOf(task).outdated)) updateRecord(task, { outdated: answer });
+}
+
+/** Stores a dropped answer to a version that this browser may never have had. A record holds only one outdated answer. */
+export function storeEarlierFile({ owner }: Answerable, answer: Answer): void {
+  const key = keyOfOwner(owner, `task-answer earlier-${digest(answer.text)} `);
+  if (readWork(key) === null) writeWork(key, JSON.stringify({ outdated: answer }));
+}
+
+/** Stores a typed answer. It replaces the answer to that question in every version of the task, so only one is left. */
+export function answerQuestion(task: Answerable, typed: Typed): void {
+  if (!storeGiven(task, typed)) return;
+
+  const latest = answerOf(task)!.text;
+  const keys = new Set([answerKey(task), ...Array.from(earlierRecords(task), ({ key }) => key)]);
+  for (const key of keys) {
+    const record = objectIn(readWork(key));
+    for (const field of ['answer', 'outdated']) {
+      const answer = answerIn(record[field]);
+      if (answer) record[field] = { ...answer, text: withGivenFrom(answer.text, latest, typed.id) };
+    }
+    writeWork(key as LearnerKey, JSON.stringify(record));
+  }
 }
 
 /** The answers to the task's other versions, with the keys of their records. */

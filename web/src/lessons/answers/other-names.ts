@@ -1,5 +1,5 @@
 /**
- * Some tasks are generated from the student's name, so their answers are stored by name. An answer given as "Ann Le"
+ * Some tasks are generated from the student's name, so their answers are stored by name. An answer given as "Annie"
  * is not in the submission of "Ann Lee". This finds such other names, so that the page can tell the student.
  */
 import type { Assignment } from '../../share/assignment';
@@ -8,6 +8,7 @@ import { answerOf } from './store';
 import { answerKey, isSameTypedName, legacyKey, PERSONAL_KINDS, type Answerable } from './task';
 import { isHeir, ORIGINAL_OWNER, ownerIn } from './owner';
 import { studentNameIn } from './student-name';
+import { withTaskName } from './task-name';
 
 export function otherNamesIn(assignment: Assignment, studentName: string): string[] {
   const { exercises, key = '' } = assignment;
@@ -20,8 +21,9 @@ export function otherNamesIn(assignment: Assignment, studentName: string): strin
 
   const names = new Map<string, string>();
   for (const task of tasks) {
+    const used = withTaskName({ ...task, studentName }).studentName!;
     for (const name of namesInKeys(task, keys)) {
-      if (name === '' || isSameTypedName(name, studentName)) continue;
+      if (name === '' || isSameTypedName(name, used)) continue;
 
       const answer = answerOf({ ...task, studentName: name });
       if (answer === null) continue;

@@ -6,6 +6,8 @@
  * when the page must ask which it is. It also asks who wrote a dropped file, and switches, adds and removes students.
  */
 import { batch, signal } from '@preact/signals';
+import { fitsName } from '../../grading/class/names/names';
+import { isSmallCorrection } from '../../grading/corrected-name';
 import { programs } from '../../panels/programs';
 import { randomId } from '../../share/assignment-id';
 import { writeWork } from '../../state/browser/saved-work';
@@ -21,10 +23,10 @@ import {
   studentName,
 } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
-import { isEarlierName } from './earlier-names';
+import { profileIdsOf } from './profile-id';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
-import { allLearnerKeys, storedKeysOf } from './stored-work';
+import { allLearnerKeys, allStudents, hasStoredWork, storedKeysOf } from './stored-work';
 import { isSameTypedName } from './task';
 
 /** A typed name, while the page asks whether it belongs to the current student or to someone else. */
@@ -86,27 +88,45 @@ export function studentsNamed(name: string): string[] {
 
 export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
+/** The student who has one of these profile IDs. If several do, the one with this name. */
+export function studentWithProfile(profileIds: readonly string[], name: string): string | undefined {
+  const everyone = [
+    ...studentsNamed(name),
+    student.peek(),
+    ...allLearnerKeys().flatMap(({ id }) => id ?? []),
+  ];
+  return [...new Set(everyone)].find((id) => profileIdsOf(id).some((one) => profileIds.includes(one)));
+}
+
+/**
+ * The students to ask about a file from an unknown profile, the likeliest first: those with work who have its name or
+ * a similar one, and whoever is working now. Asking about everyone would take too long on a computer in a lab.
+ */
+export function possibleAuthors(name: string, hasWork: (id: string) => boolean): string[] {
+  const similar = allStudents().filter((id) => {
+    const own = nameOfStudent(id);
+    return [fitsName, isSmallCorrection].some((fits) => fits(own, name) || fits(name, own));
+  });
+  return [...new Set([...studentsNamed(name), ...similar, student.peek()])].filter((id) => hasWork(id));
+}
+
 /** The current student's ID, if she has this name and no work yet. */
 export function unusedProfileNamed(name: string, hasWork: (id: string) => boolean): string | undefined {
   const id = student.peek();
   return studentNamed(name) === id && !hasWork(id) ? id : undefined;
 }
 
-/** Whether other students have this name, and the page must ask before it switches to one of them. */
+/** Whether only other students have this name. It may mean that one of them is back, or be a namesake's. */
 export function isTakenByOthers(name: string): boolean {
   const namesakes = studentsNamed(name);
-  if (namesakes.length === 0 || namesakes.includes(student.peek())) return false;
-
-  // Usually, the name means that its student is back. But the current student may mean herself, if she has no name yet
-  // or had this one before.
-  const mayBeHers = studentName.peek() === '' || isEarlierName(name, student.peek());
-  return namesakes.length > 1 || mayBeHers;
+  return namesakes.length > 0 && !namesakes.includes(student.peek());
 }
 
 /** Whether the name may belong to a new person, who must not get the work of the current student or of a namesake. */
 export function mayBeAnotherPerson(name: string): boolean {
   if (isTakenByOthers(name)) return true;
-  return studentName.peek().trim() !== '' && studentNamed(name) === undefined;
+  if (studentName.peek().trim() === '') return name !== '' && hasStoredWork(student.peek());
+  return studentNamed(name) === undefined;
 }
 
 export function enterName(name: string): void {
@@ -138,15 +158,14 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
  * A student without a name is listed only if `localStorage` shows that she has work. Earlier releases noted programs
  * only in IndexedDB, so note them here too, or she could not return to them.
  */
-async function noteProgramsOf(id: string): Promise<void> {
+export async function noteProgramsOf(id: string): Promise<void> {
   const records = await readAll().catch(() => []);
   if (records.some(({ isOwn, owner = ORIGINAL_OWNER }) => isOwn && studentOf(owner) === id))
     markHasPrograms(id);
 }
 
 /** Deletes the student's name, answers, drafts, programs and progress. False if some code is left. */
-export async function removeStudent(): Promise<boolean> {
-  const id = student.peek();
+export async function removeStudent(id = student.peek()): Promise<boolean> {
   if (!(await (await programs())?.removeCodeOf(id))) return false;
 
   for (const [name, row] of Object.entries(ROWS)) {

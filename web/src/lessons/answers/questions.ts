@@ -43,6 +43,19 @@ export function withGiven(file: string, given: TypedAnswers): string {
   return JSON.stringify({ ...objectIn(file), answers });
 }
 
+/** Empties the answers to all other questions. */
+export function withOnlyGiven(file: string, ids: readonly string[]): string {
+  const others = Object.keys(givenIn(file)).filter((id) => !ids.includes(id));
+  return withGiven(file, Object.fromEntries(others.map((id) => [id, ''])));
+}
+
+/** Copies one question's answer from `latest` into a file of another version. If the question differs there, empties it. */
+export function withGivenFrom(file: string, latest: string, id: string): string {
+  const digestIn = (text: string): unknown =>
+    questionDigestsIn(text)[draftIn(text)?.answers?.findIndex(({ question }) => question === id) ?? -1];
+  return withGiven(file, { [id]: digestIn(file) === digestIn(latest) ? givenIn(latest)[id]! : '' });
+}
+
 /** A digest for each of the file's questions. It changes with the question's kind, options, unit or version. */
 function questionDigestsIn(file: string): unknown[] {
   const { asked } = objectIn(file);
@@ -91,7 +104,7 @@ export function overlongOf(task: Answerable): TypedAnswers {
 /** Counts code points, as the grader does. */
 export const lengthOf = (text: string): number => Array.from(text).length;
 
-interface Typed {
+export interface Typed {
   id: string;
   text: string;
   maxLength: number;
@@ -99,7 +112,8 @@ interface Typed {
   blankFile: string;
 }
 
-export function storeGiven(task: Answerable, { id, text, maxLength, blankFile }: Typed): void {
+/** Returns whether the text fits into the submission. */
+export function storeGiven(task: Answerable, { id, text, maxLength, blankFile }: Typed): boolean {
   const before = answerOf(task) ?? { text: blankFile, score: 0 };
   const file = withGiven(before.text, { [id]: wellFormed(text) });
   const bytes = new TextEncoder().encode(JSON.stringify(givenIn(file))).length;
@@ -109,6 +123,7 @@ export function storeGiven(task: Answerable, { id, text, maxLength, blankFile }:
 
   const overlong = JSON.stringify({ ...overlongOf(task), [id]: fits ? undefined : text });
   writeWork(overlongKey(task), overlong === '{}' ? null : overlong);
+  return fits;
 }
 
 /** Keeps the stored answers, which the student may have changed while the run was being judged. */

@@ -18,7 +18,11 @@ export const allLearnerKeys = (): LearnerEntry[] => workKeys().flatMap((key) => 
 export const storedKeysOf = (id: string): LearnerEntry[] =>
   allLearnerKeys().filter((one) => belongsTo(one, id));
 
-export const hasStoredWork = (id = student.value): boolean => storedKeysOf(id).some(({ row }) => row.isWork);
+/** Opening an exercise stores a blank draft, which is no work yet. */
+const isWork = ({ key, row }: LearnerEntry): boolean =>
+  row.isWork === true && !(row.travels === 'draft' && objectIn(readWork(key))['blank'] === true);
+
+export const hasStoredWork = (id = student.value): boolean => storedKeysOf(id).some(isWork);
 
 /** Everyone who has a name or some work. */
 export function allStudents(): string[] {

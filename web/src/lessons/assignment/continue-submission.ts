@@ -3,6 +3,7 @@
  * This finds the submission's assignment, and its author among the students in this browser. Then it merges each
  * file into that student's work. Where the two differ, the student chooses, so no work is lost.
  */
+import { correctedNameIn, isSmallCorrection } from '../../grading/corrected-name';
 import { currentAssignment, openAssignment } from '../../panels/tasks/assignment';
 import type { SubmittedFile } from '../../panels/files/own-submission';
 import { programs } from '../../panels/programs';
@@ -22,22 +23,26 @@ import { storedAssignments } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { rereadWork } from '../../state/browser/saved-work';
-import { student, studentName } from '../../state/learner/student';
+import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
 import { plural } from '../../ui/format';
 import { codeTaskOf, statusOfStep, titleOfStep } from '../answers/code';
-import { isAnswerTo, storeOutdated } from '../answers/edited';
+import { addEarlierName, isCorrectedIn, storedNamesOf } from '../answers/earlier-names';
+import { isAnswerTo, storeEarlierFile, storeOutdated } from '../answers/edited';
 import { joinAnswer, joinCode, joinDraft } from '../answers/join';
 import { migrate } from '../answers/migrate';
 import { ownerIn, type Owner } from '../answers/owner';
 import {
   askAboutAuthor,
   continueAs,
+  possibleAuthors,
   studentsNamed,
+  studentWithProfile,
   unusedProfileNamed,
   type Author,
 } from '../answers/people';
-import { profileIdsOf, setProfileId } from '../answers/profile-id';
+import { setProfileId } from '../answers/profile-id';
+import { givenIn, questionIdsOf, withOnlyGiven } from '../answers/questions';
 import { extrasIn, type TaskExtras } from '../answers/record-file';
 import { judgeAnswer, scored } from '../answers/score';
 import { statusOf } from '../answers/status';
@@ -56,7 +61,7 @@ interface Submission {
 }
 
 function nameIn({ text }: SubmittedFile): string {
-  const name = isCode(text) ? nameInCode(text) : studentNameIn(text);
+  const name = isCode(text) ? nameInCode(text) : (correctedNameIn(text) ?? studentNameIn(text));
   return name?.trim().slice(0, MAX_NAME_LENGTH) ?? '';
 }
 
@@ -109,24 +114,21 @@ async function loadForAuthor(submission: Submission): Promise<void> {
 /** Two students may share a name (namesakes), so the random profile ID in the files decides where it can. */
 async function authorOf(submission: Submission): Promise<Author> {
   const profileIds = submission.files.flatMap(({ text }) => profileIdIn(text) ?? []);
-  const namesakes = studentsNamed(submission.name);
-
-  const known = namesakes.find((id) => profileIdsOf(id).some((one) => profileIds.includes(one)));
+  const known = studentWithProfile(profileIds, submission.name);
   if (known !== undefined) return { is: 'known', id: known };
 
   // Up to release 2.0, a submission had no profile ID. The page could not remember a reply about such a file, and
-  // would ask on every drop. So it trusts the name, unless several students have it.
-  const shouldAsk = profileIds.length > 0 || namesakes.length > 1;
-  const withWork = namesakes.filter((id) => hasStoredWork(id));
-  if (shouldAsk && withWork.length > 0) return { is: 'unclear', ids: withWork };
-  if (namesakes[0] !== undefined) return { is: 'known', id: namesakes[0] };
+  // would ask on every drop. So it trusts the name, if only one student has it.
+  const namesakes = studentsNamed(submission.name);
+  if (profileIds.length === 0 && namesakes.length === 1) return { is: 'known', id: namesakes[0]! };
 
-  // The current student has another name, so the author is new here.
-  if (studentName.peek().trim() !== '') return { is: 'known', id: randomId() };
+  const current = student.peek();
+  const isNameless = studentName.peek().trim() === '';
+  const hasOldWork = isNameless && (await hasBegun(submission));
+  const ids = possibleAuthors(submission.name, (id) => hasStoredWork(id) || (id === current && hasOldWork));
+  if (ids.length > 0) return { is: 'unclear', ids };
 
-  // The current student has no name, and may be the author. Ask only if there is work that could get mixed up.
-  const id = student.peek();
-  return (await hasBegun(submission)) ? { is: 'unclear', ids: [id] } : { is: 'known', id };
+  return { is: 'known', id: namesakes[0] ?? (isNameless ? current : randomId()) };
 }
 
 async function hasBegun({ assignment, bundled }: Submission): Promise<boolean> {
@@ -139,14 +141,27 @@ async function hasBegun({ assignment, bundled }: Submission): Promise<boolean> {
 
 async function load({ files, name, assignment, bundled }: Submission, author: string): Promise<void> {
   const owner = ownerIn(assignment, author);
-  const tasks = exercisesOf(assignment, bundled, name, owner);
+
+  /** After a small correction of her name, a file's task is still generated from the earlier one. */
+  function tasksFor({ text }: SubmittedFile): AssignmentTask[] {
+    const earlier = studentNameIn(text) ?? '';
+    const isCorrected = correctedNameIn(text) !== undefined && isSmallCorrection(earlier, name);
+    if (isCorrected) addEarlierName('corrected', earlier, author);
+
+    return exercisesOf(assignment, bundled, name, owner).map(({ id, known }) => ({
+      id,
+      known: known && { ...known, task: { ...known.task, studentName: isCorrected ? earlier : name } },
+    }));
+  }
 
   const loaded: SubmittedFile[] = [];
   for (const file of files) {
     const madeFor = assignmentNamedIn(file.text);
     if (madeFor && !isSameAssignment(madeFor, nameOfAssignment(assignment))) continue;
 
-    const fits = await (isCode(file.text) ? loadCode(file, assignment, owner) : loadAnswer(file, tasks));
+    const fits = await (isCode(file.text)
+      ? loadCode(file, assignment, owner)
+      : loadAnswer(file, tasksFor(file)));
     if (fits) loaded.push(file);
   }
   if (loaded.length === 0) {
@@ -159,7 +174,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
 
   // A zip's record file holds the drafts of all its tasks.
   for (const record of new Set(loaded.flatMap((file) => file.record ?? []))) {
-    for (const { id, known } of tasks) {
+    for (const { id, known } of exercisesOf(assignment, bundled, name, owner)) {
       if (known) await joinDraft(known.task, known.title, extrasIn(record, id));
     }
   }
@@ -168,7 +183,9 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
   const [profileId] = loaded.flatMap(({ text }) => profileIdIn(text) ?? []);
   if (profileId !== undefined) setProfileId(profileId, author);
 
-  continueAs(author, name);
+  // An older file must not undo the correction of her name.
+  const isOlderName = isCorrectedIn(storedNamesOf(author), name) && nameOfStudent(author) !== '';
+  continueAs(author, isOlderName ? nameOfStudent(author) : name);
   // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
   openDialog.value = 'lessons';
@@ -200,6 +217,12 @@ async function loadAnswer(file: SubmittedFile, tasks: readonly AssignmentTask[])
   const answer = scored(task, text, judged);
   if (answer !== null && judged.exercise === found.id) {
     joinAnswer(task, title, { ...answer, at, dates });
+
+    // Another version of the task may still have the questions that this one lacks.
+    const ids = questionIdsOf(task);
+    const removed = Object.keys(givenIn(text)).filter((id) => !ids.includes(id));
+    if (ids.length > 0 && removed.length > 0)
+      storeEarlierFile(task, { text: withOnlyGiven(text, removed), score: 0, at });
     return true;
   }
 
@@ -212,6 +235,7 @@ async function loadAnswer(file: SubmittedFile, tasks: readonly AssignmentTask[])
   // because a stored score counts only what students may see.
   const best = task.kind === 'puzzles' || task.kind === 'what-if' ? 0 : 1;
   storeOutdated(task, { text, score: outdatedScore ?? best, at });
+  if (questionIdsOf(task).length > 0) storeEarlierFile(task, { text, score: 0, at });
   return true;
 }
 

@@ -3,18 +3,23 @@ import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
+import { isSmallCorrection } from '../../grading/corrected-name';
 import { currentAssignment } from '../../panels/tasks/assignment';
+import { combineStudents } from '../../state/learner/progress-file';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
-import { shownNameOf } from '../answers/names';
+import { AskFirst } from '../../ui/fields';
+import { numberOf, shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';
 import {
   acceptName,
   addStudent,
   isTakenByOthers,
   mayBeAnotherPerson,
+  noteProgramsOf,
   pendingName,
   studentsNamed,
 } from '../answers/people';
+import { hasStoredWork } from '../answers/stored-work';
 import { isSameTypedName } from '../answers/task';
 import { MAX_NAME_LENGTH } from '../state/current';
 import css from './name-field.css?inline';
@@ -43,6 +48,8 @@ interface FieldProps {
   take?: (name: string) => unknown;
   /** For a student who says that the new name is a correction, or which of its namesakes she is. */
   correct?: (name: string, id?: string) => unknown;
+  /** Whether a name would replace the open run, which the student has begun. */
+  leavesRun?: (name: string) => boolean;
   /** What comes between the field and its question. */
   children?: ComponentChildren;
 }
@@ -65,6 +72,10 @@ export function NameField(props: FieldProps) {
     },
     [id],
   );
+
+  useEffect(() => {
+    if (studentName.peek() === '') void noteProgramsOf(student.peek());
+  }, []);
 
   // Once the name has raised a question, the field follows its answer.
   useEffect(() => {
@@ -111,7 +122,7 @@ export function NameField(props: FieldProps) {
         </div>
       )}
       {props.children}
-      {asks && <NameQuestion field={id} correct={correct} />}
+      {asks && <NameQuestion field={id} correct={correct} leavesRun={props.leavesRun} />}
     </>
   );
 }
@@ -120,6 +131,7 @@ interface QuestionProps {
   /** The ID of the name field, which takes the focus when the buttons go. */
   field: string;
   correct: (name: string, id?: string) => unknown;
+  leavesRun: FieldProps['leavesRun'];
 }
 
 const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
@@ -127,9 +139,30 @@ const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: '
 const namesBeside = (name: string): string[] =>
   currentAssignment.value ? otherNamesIn(currentAssignment.value, name) : [];
 
-function NameQuestion({ field, correct }: QuestionProps) {
+function effectOfCorrection(keepsAll: boolean, losesAnswers: boolean): string {
+  if (keepsAll) return ' A correction keeps all of that work.';
+
+  const effect = ' A correction keeps that work, except for tasks that are different for each name.';
+  return losesAnswers ? `${effect} You would have to answer those again.` : effect;
+}
+
+/** Makes one person of the current student and another. */
+export function Combine({ other, keepsOtherName = false }: { other: string; keepsOtherName?: boolean }) {
+  const [from, into] = keepsOtherName ? [student.value, other] : [other, student.value];
+  return (
+    <AskFirst question="Combine both for good?" press={() => void combineStudents(from, into)}>
+      Combine with {shownNameOf(other) || `the work without a name${numberOf(other)}`}
+    </AskFirst>
+  );
+}
+
+function NameQuestion({ field, correct, leavesRun }: QuestionProps) {
   const name = pendingName.value;
   const current = studentName.value;
+
+  /** The pending name, once she has said that she is none of its namesakes. */
+  const newName = useSignal<string | null>(null);
+  useEffect(() => void (newName.value = null), [name]);
 
   function choice(label: string, act: () => unknown) {
     const press = (): void => {
@@ -157,23 +190,44 @@ function NameQuestion({ field, correct }: QuestionProps) {
   }
 
   const keep = choice(current === '' ? 'Cancel' : `Keep “${current}”`, () => (pendingName.value = null));
-  if (isTakenByOthers(name)) {
+  const hasWork = hasStoredWork();
+
+  if (isTakenByOthers(name) && newName.value !== name) {
     const namesakes = studentsNamed(name);
     const question =
       namesakes.length > 1
         ? `Several people work here as “${name}”. Which of them are you?`
         : `Someone already works here as “${name}”. Is that you?`;
 
-    // Work without a name goes to the first name that is added to it.
-    const beAnother = () => (current === '' ? correct(name, student.peek()) : addStudent(name));
+    function beAnother(): void {
+      if (current !== '') addStudent(name!);
+      else if (hasWork) newName.value = name;
+      else correct(name!, student.peek());
+    }
+
     return (
       <div key="namesakes" ref={reveal} class="name-question" role="alert">
         <p>{question}</p>
         {namesakes.map((id) =>
           choice(`Continue as ${shownNameOf(id)}`, () => correct(nameOfStudent(id), id)),
         )}
+        {hasWork && namesakes.map((id) => <Combine key={id} other={id} keepsOtherName />)}
         {choice('Another person', beAnother)}
         {current === '' ? null : choice('Correct my name', () => correct(name, student.peek()))}
+        {keep}
+      </div>
+    );
+  }
+
+  if (current === '' && hasWork) {
+    return (
+      <div key="nameless" ref={reveal} class="name-question" role="alert">
+        <p>
+          This browser already has work. Is it yours?
+          {leavesRun?.(name) && ' Either way, your name starts a different run of this exercise.'}
+        </p>
+        {choice('Yes, it is mine', () => correct(name, student.peek()))}
+        {choice('No, start empty', () => addStudent(name))}
         {keep}
       </div>
     );
@@ -189,7 +243,10 @@ function NameQuestion({ field, correct }: QuestionProps) {
     );
   }
 
-  const changesQuestions = namesBeside(name).some((other) => isSameTypedName(other, current));
+  const isBeside = (other: string): boolean =>
+    namesBeside(current).some((one) => isSameTypedName(one, other));
+  const losesAnswers = namesBeside(name).some((other) => !isBeside(other));
+  const keepsAll = isSmallCorrection(current, name) && !losesAnswers;
   return (
     <div key="person" ref={reveal} class="name-question" role="alert">
       <p>
@@ -199,10 +256,7 @@ function NameQuestion({ field, correct }: QuestionProps) {
             : `Is “${name}” another person, or a correction of “${current}”?`}
         </b>
         {` Another person starts empty, and the work of “${current}” stays as it is.`}
-        {name === ''
-          ? ''
-          : ' A correction keeps that work, except for tasks that are different for each name.'}
-        {name !== '' && changesQuestions ? ' You would have to answer those again.' : ''}
+        {name === '' ? '' : effectOfCorrection(keepsAll, losesAnswers)}
       </p>
       {choice('Another person', () => addStudent(name))}
       {name === '' ? null : choice('Correct my name', () => correct(name))}

@@ -9,12 +9,13 @@ import { codeSubmissionFile } from '../../share/shared-program';
 import { markDownloaded, objectIn } from '../../state/browser/saved-work';
 import { download, fileName } from '../../ui/download';
 import { codeOf, codeTaskOf, digestOfCode, titleOfStep } from '../answers/code';
+import { earlierFilesOf, hasVoidedWork } from '../answers/earlier-files';
 import { migrate } from '../answers/migrate';
 import { otherNamesIn } from '../answers/other-names';
 import { overlongOf } from '../answers/questions';
 import { statusOf } from '../answers/status';
 import { answerOf, dateOfDraft, outdatedAnswerOf, readDraft, type Answer } from '../answers/store';
-import { answerKey, draftKey, needsName, type Answerable, type Task } from '../answers/task';
+import { answerKey, draftKey, type Answerable, type Task } from '../answers/task';
 import { attemptsJudged } from '../answers/unchecked';
 import { pendingResponses } from '../answers/what-if';
 import { bundledExercises } from '../exercise/bundled-exercises';
@@ -38,8 +39,8 @@ interface Part {
   title: string;
   /** Null without an answer. */
   file: { task: Task; text: string } | null;
-  /** An answer that no longer counts since the teacher edited the task. It shows the grader that the task was done. */
-  voided?: string | undefined;
+  /** The student's answers to versions of the task that the teacher has edited since. */
+  earlier?: string[];
   extras?: TaskExtras;
   unchecked?: UncheckedStep;
   /**
@@ -79,8 +80,9 @@ export async function saveSubmission(
   const bytesOf = (text: string): Uint8Array =>
     strToU8(`${JSON.stringify({ ...objectIn(text), ...origin })}\n`);
 
-  for (const { id, file, voided } of parts) {
-    if (voided !== undefined) files[`${id}.earlier.json`] = bytesOf(voided);
+  for (const { id, file, earlier = [] } of parts) {
+    for (const [nth, text] of earlier.entries())
+      files[`${id}${nth > 0 ? `.${nth + 1}` : ''}.earlier.json`] = bytesOf(text);
     if (file === null) continue;
     files[`${id}.json`] = bytesOf(file.text);
     markDownloaded([answerKey(file.task), draftKey(file.task)]);
@@ -186,25 +188,24 @@ async function partsOf(
 async function answerTo(
   task: Answerable,
   studentName: string,
-): Promise<Pick<Part, 'file' | 'voided' | 'state'>> {
+): Promise<Pick<Part, 'file' | 'earlier' | 'state'>> {
   await migrate(task);
 
   // Add the name now, because the student may have solved the task before typing one.
-  const textOf = ({ text }: Answer): string =>
-    needsName(task) ? text : `${withStudentName(text, studentName)}\n`;
+  const textOf = ({ text }: Answer): string => withStudentName(task, text, studentName);
   const answer = answerOf(task);
   const file = answer && { task, text: textOf(answer) };
+  const earlier = earlierFilesOf(task).map(textOf);
 
-  const outdated = outdatedAnswerOf(task);
-  if (outdated) return { file, voided: textOf(outdated), state: 'voided' };
-  if (Object.keys(overlongOf(task)).length > 0) return { file, state: 'overlong' };
-  if (file === null) return { file, state: 'missing' };
-  return { file, state: statusOf(task).isDone ? 'done' : 'unfinished' };
+  if (Object.keys(overlongOf(task)).length > 0) return { file, earlier, state: 'overlong' };
+  if (hasVoidedWork(task)) return { file, earlier, state: 'voided' };
+  if (file === null) return { file, earlier, state: 'missing' };
+  return { file, earlier, state: statusOf(task).isDone ? 'done' : 'unfinished' };
 }
 
 function extrasOf(task: Answerable): TaskExtras {
   const { at, dates } = answerOf(task) ?? {};
-  const outdatedScore = outdatedAnswerOf(task)?.score;
+  const outdatedScore = outdatedAnswerOf(task)?.score ?? earlierFilesOf(task)[0]?.score;
   if (!hasPortableDraft(task) || !hasOwnDraft(task)) return { at, dates, outdatedScore };
   return { at, outdatedScore, draft: readDraft(task) ?? undefined, draftAt: dateOfDraft(task) };
 }

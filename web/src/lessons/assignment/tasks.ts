@@ -2,6 +2,7 @@
 import { idOfExercise, nameOf, type Assignment, type AssignmentExercise } from '../../share/assignment';
 import type { BundledExercise } from '../exercise/bundled-exercises';
 import type { Answerable } from '../answers/task';
+import { withTaskName } from '../answers/task-name';
 import { forWhom } from './exercise';
 import { generatedSetOf } from '../../share/generated-set';
 import { ownerIn } from '../answers/owner';
@@ -22,7 +23,7 @@ export function exercisesOf(
     const summary = summaryOf(exercise, bundled);
     const known = summary && {
       title: summary.title,
-      task: { ...forWhom(exercise, assignment), studentName, owner, kind: summary.kind },
+      task: withTaskName({ ...forWhom(exercise, assignment), studentName, owner, kind: summary.kind }),
     };
     return { id: idOfExercise(exercise), known };
   });

@@ -7,7 +7,8 @@ import { openDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';
 import { acceptName, mayBeAnotherPerson, pendingName, studentNamed } from '../answers/people';
-import { normalizeName, type Answerable } from '../answers/task';
+import type { Answerable } from '../answers/task';
+import { withTaskName } from '../answers/task-name';
 import { resolveExercise } from '../assignment/exercise';
 import {
   exercise,
@@ -19,9 +20,8 @@ import {
 import { examine } from './examiner';
 import { check } from './check';
 import { hasBegun, isDraftStale, seenWork, showDraft } from './draft';
-import { isPersonal } from './kinds/all';
 import { answers, revealed } from './kinds/predict';
-import { isInAssignment, ownerFor } from './owner';
+import { changesRun, isInAssignment, ownerFor } from './owner';
 import { isOnStage, openStage, resumeStage, setPosition, whileOpening } from './stage';
 import './guard';
 
@@ -63,14 +63,14 @@ async function openExercise(
   if (!opened) return;
 
   const whose = { ...asked, owner: ownerFor({ id: opened.id, of, ...(back && { back }) }) };
-  const task = { ...whose, kind: opened.kind };
+  const task = withTaskName({ ...whose, kind: opened.kind });
+  whose.studentName = task.studentName!;
   await migrate(task);
   const seen = workIn(storedDraft(task));
   const draft = (back ? null : draftOf(task)) ?? {};
-  if (draft.draw !== undefined) {
-    whose.draw = draft.draw;
+  whose.draw = draft.draw ?? whose.draw;
+  if (whose.draw !== asked.draw || whose.studentName !== asked.studentName)
     opened = await examine({ ask: 'open', ...whose });
-  }
   if (!opened || (replaces && exercise.peek() !== replaces)) return;
 
   const at = { ...opened, of: whose, ...(back ? { back } : {}) };
@@ -97,15 +97,19 @@ const randomDraw = (): string =>
     '',
   );
 
+/** Whether this name would replace a run that the student has begun. */
+export function leavesRun(name: string): boolean {
+  const at = exercise.peek();
+  return at !== null && changesRun(at, name) && hasBegun(at) && studentNamed(name) === undefined;
+}
+
 /** Sets the student's name, and opens that name's run if the run depends on it. `sure` skips any confirmation. */
 export async function setName(name: string, sure = false, id?: string): Promise<void> {
   const at = exercise.peek();
-  const changesRun =
-    at !== null && isPersonal(at) && normalizeName(at.of.studentName) !== normalizeName(name);
-  const leavesWork = changesRun && hasBegun(at) && studentNamed(name) === undefined;
-  pendingName.value = !sure && (leavesWork || mayBeAnotherPerson(name)) ? name : null;
+  const getsOtherRun = at !== null && changesRun(at, name);
+  pendingName.value = !sure && (leavesRun(name) || mayBeAnotherPerson(name)) ? name : null;
   if (pendingName.peek() !== null) return;
-  if (!changesRun) {
+  if (!getsOtherRun) {
     acceptName(name, id);
     return;
   }

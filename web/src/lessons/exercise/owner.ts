@@ -5,6 +5,7 @@
 import { student } from '../../state/learner/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
 import { hidesRule, normalizeName, type Answerable } from '../answers/task';
+import { withTaskName } from '../answers/task-name';
 import { isAssigned } from '../assignment/exercise';
 import { studentName, type CurrentExercise } from '../state/current';
 import { actsOnRun, isPersonal } from './kinds/all';
@@ -37,13 +38,15 @@ export const awaitsName = (at: CurrentExercise): boolean =>
 export const nameFirst = ({ title }: CurrentExercise): string =>
   `Type your name or ID first: your run for "${title}" depends on it.`;
 
-/** The name that the run depends on. Empty if all students get the same run. */
-const nameOfRun = (at: CurrentExercise): string => (isPersonal(at) ? normalizeName(at.of.studentName) : '');
+/** Whether a student with this name would get another run than the open one. */
+export function changesRun(at: CurrentExercise, name: string): boolean {
+  const wanted = withTaskName({ ...taskOf(at), studentName: name }).studentName;
+  return isPersonal(at) && normalizeName(at.of.studentName) !== normalizeName(wanted);
+}
 
-/** Whether the exercise still has the right owner, and its run was generated for the name that is typed now. */
+/** Whether the exercise still has the right owner, and the right run for the name that is typed now. */
 export function isForCurrentStudent(at: CurrentExercise): boolean {
-  if (taskOf(at).owner !== ownerFor(at)) return false;
-  return !isPersonal(at) || nameOfRun(at) === normalizeName(studentName.peek());
+  return taskOf(at).owner === ownerFor(at) && !changesRun(at, studentName.peek());
 }
 
 export const canJudgeLocally = (at: CurrentExercise): boolean => !hidesRule(taskOf(at));

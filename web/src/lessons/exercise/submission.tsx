@@ -15,7 +15,7 @@ import { answerKey } from '../answers/task';
 import type { CurrentExercise } from '../state/current';
 import { check } from './check';
 import { actsOnRun, isPersonal, kindOf } from './kinds/all';
-import { openSubmitted, setName } from './open';
+import { openSubmitted, leavesRun, setName } from './open';
 import { awaitsName, canJudgeLocally, isInAssignment, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { advice, judgement, meetsGoal } from './verdict';
@@ -117,6 +117,7 @@ export function ExerciseName({ explained }: { explained?: string }) {
       id="student-name"
       explained={explained}
       take={setName}
+      leavesRun={leavesRun}
       correct={(name, id) => setName(name, true, id)}
     />
   );

@@ -112,10 +112,13 @@ export async function downloadSubmission(exercise: CurrentExercise, isAssigned: 
   }
 
   const stored = hasQuestions(exercise) ? answerOf(taskOf(exercise)) : null;
-  const text = stored ? withStudentName(stored.text, studentName.peek()) : await submissionOf(exercise);
+  const text = stored ? stored.text : await submissionOf(exercise);
   if (text === null) return;
   const name = `${exercise.id}-${fileName(studentName.peek(), 'submission')}.json`;
-  const file = { ...objectIn(text), profile: profileIdOf() };
+  const file = {
+    ...objectIn(withStudentName(taskOf(exercise), text, studentName.peek())),
+    profile: profileIdOf(),
+  };
   download(name, 'application/json', `${JSON.stringify(file)}\n`);
   noteSavedFile(answerKey(taskOf(exercise)), { work: digest(workToSave(exercise)), file: digest(text) });
 

@@ -107,12 +107,7 @@ export function Learn() {
         </button>
         <button onClick={pickFile}>Open my progress…</button>
         {hasBegunPath() && (
-          <AskFirst
-            look="quiet"
-            question="Reset chapters, levels and questions?"
-            loses={() => true}
-            press={resetPath}
-          >
+          <AskFirst look="quiet" question="Reset chapters, levels and questions?" press={resetPath}>
             Reset progress
           </AskFirst>
         )}

@@ -5,6 +5,7 @@ import { addStyles } from '../../add-styles';
 import { leaveTask } from '../../panels/tasks/leave-task';
 import { notify } from '../../state/browser/notices';
 import { student, studentName } from '../../state/learner/student';
+import { AskFirst } from '../../ui/fields';
 import { numberOf, shownNameOf } from '../answers/names';
 import {
   addStudent,
@@ -16,7 +17,7 @@ import {
   studentNamed,
 } from '../answers/people';
 import { allStudents } from '../answers/stored-work';
-import { focusField, NameField } from '../assignment/name-field';
+import { Combine, focusField, NameField } from '../assignment/name-field';
 import css from './working-as.css?inline';
 
 addStyles(css);
@@ -89,12 +90,9 @@ function AuthorQuestion() {
 const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
 
 function textOf({ inFile, here }: { inFile: string; here: string }): string {
-  if (inFile !== '' && here !== '')
-    return `This browser already has work under the name “${here}”. Is the file by the same person?`;
-
-  if (inFile !== '') return `This browser already has work without a name. Did ${inFile} do that work too?`;
-  if (here !== '') return `The file has work without a name. Did ${here} do that work too?`;
-  return 'The file and this browser both have work without a name. Did the same person do both?';
+  const file = inFile === '' ? 'The file has work without a name.' : `The file has work by “${inFile}”.`;
+  const work = here === '' ? 'work without a name' : `work under the name “${here}”`;
+  return `${file} This browser already has ${work}. Is it yours too?`;
 }
 
 /** An open lesson or exercise would show the last student's work, and store its draft again. */
@@ -133,6 +131,8 @@ function People({ correctName }: { correctName(): void }) {
   /** A name for a new person that someone here already has. */
   const takenName = useSignal<string | null>(null);
 
+  const combines = useSignal(false);
+
   function start(name: string): void {
     pendingName.value = null;
     void afterLeaving(() => addStudent(name));
@@ -165,6 +165,12 @@ function People({ correctName }: { correctName(): void }) {
         can open and change your work.
       </p>
       {studentName.value !== '' && <button onClick={correctName}>Change my name…</button>}
+      {others.length > 0 && (
+        <button aria-expanded={combines.value} onClick={() => (combines.value = !combines.value)}>
+          I am listed twice…
+        </button>
+      )}
+      {combines.value && others.map((id) => <Combine key={id} other={id} />)}
       <Remove />
     </div>
   );
@@ -187,28 +193,15 @@ async function remove(): Promise<void> {
 }
 
 function Remove() {
-  const isAsking = useSignal(false);
   const name = shownNameOf(student.value);
 
   return (
-    <>
-      <button aria-expanded={isAsking.value} onClick={() => (isAsking.value = !isAsking.value)}>
-        Remove my work from this computer…
-      </button>
-      {isAsking.value && (
-        <div class="name-question" role="alert">
-          <p>
-            <b>{name === '' ? 'Remove your work?' : `Remove the work of “${name}”?`}</b> This deletes your
-            answers, drafts and code in every assignment, all your other programs, your drawn logs, and your
-            progress in chapters and lessons. You cannot undo it, so save your progress first. Downloaded
-            files stay on the computer.
-          </p>
-          <button onClick={() => (isAsking.value = false)}>Cancel</button>
-          <button class="danger" onClick={() => void afterLeaving(remove)}>
-            Remove my work
-          </button>
-        </div>
-      )}
-    </>
+    <AskFirst
+      question={name === '' ? 'Remove my work for good?' : `Remove my work as “${name}” for good?`}
+      explanation="This deletes your answers, drafts and code in every assignment, all your other programs, your drawn logs, and your progress in chapters and lessons. You cannot undo it, so save your progress first. Downloaded files stay on the computer."
+      press={() => void afterLeaving(remove)}
+    >
+      Remove my work from this computer…
+    </AskFirst>
   );
 }

@@ -8,6 +8,7 @@ import { bundledExercises } from '../exercise/bundled-exercises';
 import { completeRecords } from './complete';
 import { currentProgress, downloadProgress } from './save';
 
+export { combineStudents } from './combine';
 export { openProgress } from './open';
 
 export async function saveProgress(): Promise<void> {

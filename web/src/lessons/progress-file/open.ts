@@ -115,7 +115,7 @@ function mergeNameAndProfile(saved: SavedProgress, author: string): void {
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);
 }
 
-async function restore({ saved, editor, bundled }: LoadedFile, author: string): Promise<void> {
+export async function restore({ saved, editor, bundled }: LoadedFile, author: string): Promise<void> {
   // Do this before any `await`, so that another tab that opens her file finds this student.
   mergeNameAndProfile(saved, author);
 

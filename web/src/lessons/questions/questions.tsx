@@ -11,8 +11,9 @@ import { slowFrame } from '../../state/run/paced-frame';
 import { poll } from '../../state/run/poll';
 import { play } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';
+import { answerQuestion } from '../answers/edited';
 import { judgeAnswer } from '../answers/score';
-import { givenIn, overlongOf, storeGiven, withGiven, type TypedAnswers } from '../answers/questions';
+import { givenIn, overlongOf, withGiven, type TypedAnswers } from '../answers/questions';
 import { answerOf } from '../answers/store';
 import type { CurrentExercise } from '../state/current';
 import { check } from '../exercise/check';
@@ -127,7 +128,7 @@ export function Questions({ exercise, goal }: { exercise: CurrentExercise; goal:
 
     function set(text: string): void {
       if (exercise.back) answers.value = { ...answers.value, [id]: text };
-      else batch(() => storeGiven(task, { id, text, maxLength, blankFile: blankFile! }));
+      else batch(() => answerQuestion(task, { id, text, maxLength, blankFile: blankFile! }));
     }
 
     return (

@@ -101,7 +101,7 @@ function adviceAfterEdit(task: Answerable, replaced: readonly string[]): string 
   if (replaced.length === 0) return 'Check that your earlier answers still fit.';
 
   const numbers = replaced.map((id) => questionNumber(task, questionIdsOf(task).indexOf(id)));
-  return `Answer ${numbers.length === 1 ? 'question' : 'questions'} ${numbers.join(', ')} again.`;
+  return `Answer ${numbers.length === 1 ? 'question' : 'questions'} ${numbers.join(', ')} again. Until then, your submission keeps what you answered before.`;
 }
 
 /** Returns a function that stops it. */

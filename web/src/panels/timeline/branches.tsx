@@ -8,6 +8,7 @@ import { deleteBranch, syncTimeline, nameBranch, timeline } from '../../state/in
 import { addStyles } from '../../add-styles';
 import { closeBottomPanel } from '../view';
 import { ms, plural } from '../../ui/format';
+import { AskFirst } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { slowFrame } from '../../state/run/paced-frame';
@@ -132,10 +133,11 @@ function Row({ branch, depth, now }: { branch: BranchView; depth: number; now: T
         >
           Rename
         </button>
-        <button
-          class="quiet square"
+        <AskFirst
+          look="quiet square"
           disabled={here || branch.parent === null}
-          aria-label={`Delete ${name}`}
+          label={`Delete ${name}`}
+          question="Delete it for good?"
           title={
             branch.parent === null
               ? 'The first run cannot be deleted'
@@ -143,10 +145,10 @@ function Row({ branch, depth, now }: { branch: BranchView; depth: number; now: T
                 ? 'This branch is on screen'
                 : 'Delete'
           }
-          onClick={() => void deleteBranch(number)}
+          press={() => void deleteBranch(number)}
         >
           <Icon name="close" />
-        </button>
+        </AskFirst>
       </div>
     </li>
   );

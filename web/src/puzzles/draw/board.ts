@@ -16,6 +16,9 @@ export const drawn = signal<Puzzle | null>(null);
 /** Earlier drawings, oldest first. */
 export const earlier = signal<readonly Puzzle[]>([]);
 
+/** The drawings that Undo has left, with the next one for Redo last. */
+export const undone = signal<readonly Puzzle[]>([]);
+
 /** The text box: what the user typed, or else the drawing as text. */
 export const typed = signal<{ text: string; error: string | null }>({ text: '', error: null });
 
@@ -51,7 +54,16 @@ export function undo(): void {
   const last = earlier.peek().at(-1);
   if (last === undefined) return;
   earlier.value = earlier.peek().slice(0, -1);
+  undone.value = [...undone.peek(), drawn.peek()!];
   show(last);
+}
+
+export function redo(): void {
+  const next = undone.peek().at(-1);
+  if (next === undefined) return;
+  undone.value = undone.peek().slice(0, -1);
+  earlier.value = [...earlier.peek(), drawn.peek()!];
+  show(next);
 }
 
 /** Draws the logs in a text. If it is refused, the drawing stays. */
@@ -103,6 +115,7 @@ export async function drawFirst(): Promise<void> {
   known = texts.join();
   batch(() => {
     earlier.value = others.reverse();
+    undone.value = [];
     if (stored.length === 0) topic.value = FIRST_EXAMPLE.topic;
     show(latest, 'restored');
   });
@@ -115,15 +128,19 @@ onAnotherStudent(() => {
 
   batch(() => {
     drawn.value = solved.value = null;
-    earlier.value = readerNotes.value = [];
+    earlier.value = undone.value = readerNotes.value = [];
     typed.value = { text: '', error: null };
   });
   if (wasShown) void drawFirst();
 });
 
+/** A new change ends Redo. The latest drawing may be her only copy, so Undo then leads to it. */
 function remember(): void {
   const now = drawn.peek();
-  if (now !== null) earlier.value = [...earlier.peek(), now].slice(-MAX_UNDO_STEPS);
+  if (now === null) return;
+
+  earlier.value = [...earlier.peek(), ...undone.peek().slice(0, 1), now].slice(-MAX_UNDO_STEPS);
+  undone.value = [];
 }
 
 function show(puzzle: Puzzle, how: 'drawn' | 'typed' | 'restored' = 'drawn'): void {

@@ -12,11 +12,13 @@ import {
   drawText,
   earlier,
   readerNotes,
+  redo,
   solved,
   topic,
   typed,
   typeLogs,
   undo,
+  undone,
 } from './board';
 import { EditorControls, LogsGrid } from './editor';
 import { emptied } from '../logs/edits';
@@ -48,10 +50,12 @@ function pasteLogs(event: ClipboardEvent): void {
 }
 
 function undoByKey(event: KeyboardEvent): void {
-  const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'z';
-  if (!isUndo || isInField(event) || game.peek()) return;
+  const isShortcut = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z';
+  if (!isShortcut || isInField(event) || game.peek()) return;
+
   event.preventDefault();
-  undo();
+  if (event.shiftKey) redo();
+  else undo();
 }
 
 export function DrawAndAsk({ limits }: { limits: PuzzleLimits }) {
@@ -133,6 +137,9 @@ function Toolbar({ puzzle, limits, marks }: { puzzle: Puzzle; limits: PuzzleLimi
       />
       <button class="quiet" aria-disabled={earlier.value.length === 0} onClick={undo}>
         Undo
+      </button>
+      <button class="quiet" aria-disabled={undone.value.length === 0} onClick={redo}>
+        Redo
       </button>
       <span class="gap" />
       <Menu

@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import { writeStorage, readStorage } from '../../state/browser/storage';
 import { notify, notifyError } from '../../state/browser/notices';
-import { NumberField, Segments } from '../../ui/fields';
+import { AskFirst, NumberField, Segments } from '../../ui/fields';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { Select } from '../../ui/select';
@@ -270,14 +270,15 @@ function Questions({ questions }: { questions: ExamQuestion[] }) {
               max={EXAM_LIMITS.points}
               set={(points) => set(at, { ...asked, points })}
             />
-            <button
-              class="quiet square"
-              aria-label={`Remove question ${at + 1}`}
+            <AskFirst
+              look="quiet square"
+              label={`Remove question ${at + 1}`}
               disabled={questions.length === 1}
-              onClick={() => remove(at)}
+              question="Remove it?"
+              press={() => remove(at)}
             >
               <Icon name="close" size={14} />
-            </button>
+            </AskFirst>
           </div>
         ))}
         <p class="exam-row">

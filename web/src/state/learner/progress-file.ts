@@ -1,7 +1,13 @@
 /** Saves and opens a learner's progress. That code is in a higher layer, so `main.tsx` says how to load it. */
 import { importOrNotify } from '../browser/parts';
 
-let load: () => Promise<{ saveProgress(): Promise<void>; openProgress(file: File): Promise<void> }>;
+interface ProgressFiles {
+  saveProgress(): Promise<void>;
+  openProgress(file: File): Promise<void>;
+  combineStudents(from: string, into: string): Promise<void>;
+}
+
+let load: () => Promise<ProgressFiles>;
 
 export const setProgressLoader = (loader: typeof load): void => void (load = loader);
 
@@ -9,3 +15,6 @@ export const saveProgress = async (): Promise<void> => (await importOrNotify(loa
 
 export const openProgress = async (file: File): Promise<void> =>
   (await importOrNotify(load))?.openProgress(file);
+
+export const combineStudents = async (from: string, into: string): Promise<void> =>
+  (await importOrNotify(load))?.combineStudents(from, into);

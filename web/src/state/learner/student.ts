@@ -6,7 +6,7 @@
  * without one, such as "raft-playground.essay". One student, the key's heir, goes on using such a key.
  */
 import { computed } from '@preact/signals';
-import { readWork, writeWork } from '../browser/saved-work';
+import { readWork, workKeys, writeWork } from '../browser/saved-work';
 import { rowOf, type LearnerKey, type LearnerName, type LearnerRow } from '../browser/stored-keys';
 
 const SITE = 'raft-playground.';
@@ -68,6 +68,9 @@ export const nameOfStudent = (id: string): string => readWork(learnerKey('tag', 
 
 /** The name on the student's submissions. */
 export const studentName = computed(() => nameOfStudent(student.value));
+
+/** Until somebody has a name, the page need not say whose work it shows. */
+export const hasNamedStudent = computed(() => workKeys().some((key) => readLearnerKey(key)?.name === 'tag'));
 
 export function renameStudent(name: string, id = student.peek()): void {
   writeWork(learnerKey('tag', id), name || null, { asksBeforeClosing: false });

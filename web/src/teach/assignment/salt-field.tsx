@@ -74,7 +74,7 @@ export function SaltField(props: SaltFieldProps) {
       <p class="quiet-text salt-about">
         <span id={`${id}-about`}>{explained}</span>{' '}
         {hasStoredSalts() ? (
-          <AskFirst look="go" question="Forget them for good?" loses={() => true} press={forget}>
+          <AskFirst look="go" question="Forget them for good?" press={forget}>
             Forget all saved salts
           </AskFirst>
         ) : null}

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { shownPoints } from '../../grading/class/marks/items';
 import { MAX_COMMENT_LENGTH } from '../../grading/class/marks/marks-file';
+import { AskFirst } from '../../ui/fields';
 import { useId } from '../../ui/use-id';
 import { shareIn } from './mark-form';
 import { isInputMethodKey } from '../../ui/input-method';
@@ -46,9 +47,15 @@ export function Override(props: OverrideProps) {
         Change points
       </button>
       {isOverridden ? (
-        <button class="go" aria-label={`Undo your points: ${name}`} onClick={undo}>
+        <AskFirst
+          look="go"
+          label={`Undo your points: ${name}`}
+          question="Delete your comment too?"
+          loses={() => Boolean(props.comment)}
+          press={undo}
+        >
           Undo
-        </button>
+        </AskFirst>
       ) : null}
       {isOpen.value ? <Fields {...props} close={close} /> : null}
     </>

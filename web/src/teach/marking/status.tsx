@@ -96,12 +96,7 @@ function Backup() {
         <h3 class="settled">Marks are in a file</h3>
         <p>
           This browser keeps a copy.{' '}
-          <AskFirst
-            look="go"
-            question="Delete it for good?"
-            loses={() => true}
-            press={() => deleteMarksForQuestions(marks)}
-          >
+          <AskFirst look="go" question="Delete it for good?" press={() => deleteMarksForQuestions(marks)}>
             Delete the copy
           </AskFirst>
         </p>

@@ -40,7 +40,7 @@ export function GoalRows({ goal, start }: { goal: Goal; start: Start }) {
         <>
           <Row isKey>
             <p>Your solution: {describeSolution(goal.solution)}.</p>
-            <AskFirst look="go" question="Clear it and the ticks?" loses={() => true} press={redo}>
+            <AskFirst look="go" question="Clear it and the ticks?" press={redo}>
               Redo
             </AskFirst>
           </Row>
@@ -76,6 +76,7 @@ function Line({ goal, nth }: { goal: Goal; nth: number }) {
         />
         <RemoveButton
           label={`Remove line ${nth + 1}`}
+          loses
           press={() => editItem(goal, withLines(goal, goal.lines.toSpliced(nth, 1)))}
         />
       </Row>

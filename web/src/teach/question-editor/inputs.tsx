@@ -5,6 +5,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber, type Limits } from '../../ui/format';
+import { AskFirst } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { useId } from '../../ui/use-id';
@@ -73,11 +74,24 @@ function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
   );
 }
 
-export function RemoveButton({ label, press }: { label: string; press(): void }) {
+interface RemoveProps {
+  label: string;
+  /** Whether it removes something that nothing brings back. */
+  loses?: boolean;
+  press(): void;
+}
+
+export function RemoveButton({ label, loses = false, press }: RemoveProps) {
   return (
-    <button class="quiet square question-editor-remove" aria-label={label} title={label} onClick={press}>
+    <AskFirst
+      look="quiet square question-editor-remove"
+      title={label}
+      question="Remove it?"
+      loses={() => loses}
+      {...{ label, press }}
+    >
       <Icon name="close" size={12} />
-    </button>
+    </AskFirst>
   );
 }
 

@@ -179,7 +179,13 @@ function OwnOptions({ choice }: { choice: Choice }) {
               if (event.key === 'Enter' && !isInputMethodKey(event)) goOnFrom(nth);
             }}
           />
-          {options.length > 2 && <RemoveButton label={`Remove option ${nth + 1}`} press={() => remove(id)} />}
+          {options.length > 2 && (
+            <RemoveButton
+              label={`Remove option ${nth + 1}`}
+              loses={options[nth]!.says !== ''}
+              press={() => remove(id)}
+            />
+          )}
         </Row>
       ))}
       <Row>

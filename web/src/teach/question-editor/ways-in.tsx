@@ -39,12 +39,7 @@ export function WaysIn() {
               <button class="go" onClick={() => void openEditor(draft)}>
                 {titleOf(draft)}
               </button>
-              <AskFirst
-                look="quiet"
-                question="Delete this draft?"
-                loses={() => true}
-                press={() => deleteDraft(draft.id)}
-              >
+              <AskFirst look="quiet" question="Delete this draft?" press={() => deleteDraft(draft.id)}>
                 Delete
               </AskFirst>
             </p>

@@ -28,7 +28,9 @@ export async function keyOfAssignment(): Promise<string | null> {
 }
 
 /** Whose puzzles or cases a file answers, and its answers. Null if the file is gone. */
-async function answeredIn({ file, exercise, studentName }: GradedFile) {
+async function answeredIn(row: GradedFile) {
+  const { file, exercise } = row;
+  const studentName = row.generated_for ?? row.studentName;
   const key = await keyOfAssignment();
   const text = await textOfSubmission(file);
   if (key === null || text === null) return null;

@@ -1,6 +1,7 @@
 /** Judges submissions in a pool of workers. */
 import type { NoText } from '../../files/decoded';
 import type { CoreWorker } from '../../engine/jobs/core-client';
+import { withCorrectedName } from '../../grading/corrected-name';
 import { identifiersOf, unjudged, unread, type Result } from '../../grading/results';
 import { exerciseNamedIn, isCode, withoutSteps } from '../../share/submission-files';
 import { judgedWithAny, type Spellings } from '../../share/salt-spellings';
@@ -76,7 +77,7 @@ async function resultOf(
     (one) => 'answer' in one && one.answer.verdict === 'wrong-seed',
   );
   return 'answer' in reply
-    ? { file: name, ...reply.answer, ...identifiersOf(submission) }
+    ? { file: name, ...withCorrectedName(reply.answer, submission), ...identifiersOf(submission) }
     : unjudged(name, `${reply.refused.place}: ${reply.refused.message}`);
 }
 

@@ -121,6 +121,7 @@ function FurtherPuzzleSets() {
             facts={factsOfPuzzles(set)}
             previewed={{ puzzles: id }}
             remove={() => toggleExercise(id)}
+            isGenerated
             graded={id}
           />
         );

@@ -2,7 +2,7 @@
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { DEFAULT_POINTS, MAX_POINTS } from '../../share/assignment';
-import { NumberField } from '../../ui/fields';
+import { AskFirst, NumberField } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { points } from '../assignment/form';
@@ -24,6 +24,8 @@ interface TaskRowProps {
   choice?: { on: boolean; disabled?: boolean; toggle(): void };
   /** For a task that the teacher has added. */
   remove?(): void;
+  /** Whether the page can generate it again after it is removed. */
+  isGenerated?: boolean;
   edit?(): void;
   /** The task's id, if it is in the assignment and earns points. */
   graded?: string | undefined;
@@ -38,6 +40,7 @@ export function TaskRow({
   previewed,
   choice,
   remove,
+  isGenerated = false,
   edit,
   graded,
   children,
@@ -59,14 +62,17 @@ export function TaskRow({
         </label>
       ) : (
         <div class="choice task-added">
-          <button
-            class="quiet square"
-            aria-label={`Remove ${title}`}
+          <AskFirst
+            look="quiet square"
+            label={`Remove ${title}`}
             title="Remove"
-            onClick={remove ?? choice?.toggle}
+            question="Remove this task?"
+            // A bundled task can be ticked again, but the assignment may have the only copy of her own.
+            loses={() => remove !== undefined && !isGenerated}
+            press={() => (remove ?? choice?.toggle)?.()}
           >
             <Icon name="close" />
-          </button>
+          </AskFirst>
           {name}
         </div>
       )}

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { BadInput } from '../../engine/protocol/protocol';
+import { AskFirst } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { useId } from '../../ui/use-id';
 import { at, validation, write } from './draft';
@@ -147,8 +148,15 @@ export function Group({ title, path, children }: GroupProps) {
 
 export function Remove({ label, path }: { label: string; path: Path }) {
   return (
-    <button class="quiet square" aria-label={label} title="Remove" onClick={() => write(path, undefined)}>
+    <AskFirst
+      look="quiet square"
+      label={label}
+      title="Remove"
+      question="Remove it?"
+      loses={() => at(path) !== ''}
+      press={() => write(path, undefined)}
+    >
       <Icon name="close" />
-    </button>
+    </AskFirst>
   );
 }

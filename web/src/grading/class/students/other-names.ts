@@ -112,9 +112,39 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
     }
   }
 
+  const byTypedName = indexBy(students, ({ submitters }) =>
+    submitters.flatMap(({ typed }) => typed.flatMap((one) => [keyOfName(one), wholeNameOf(withoutIds(one))])),
+  );
+
+  /** Checks a name that the student has corrected. A classmate with that name gets the same tasks. */
+  function noteEarlierName(student: Student, submitter: Submitter, earlier: string): void {
+    const keys = idsIn(earlier).length > 0 ? [keyOfName(earlier)] : keysOf(earlier);
+    const team = lookUp(byWork, sharedWorkOf(student.files));
+    const isOwnRow = (other: Student): boolean =>
+      student.candidates.length === 1 && student.candidates[0]!.entries.some((own) => own === other.entry);
+    const classmates = [...lookUp(byName, keys), ...lookUp(byTypedName, keys)].filter(
+      (other) => !team.includes(other) && !isOwnRow(other),
+    );
+    if (classmates.length === 0) return;
+
+    const text = `Answered tasks that were generated for another student’s name, “${earlier}”.`;
+    if (student.matchedByHand.includes(submitter.key)) {
+      student.remarks.push({ kind: 'other name', text });
+      return;
+    }
+    student.remarks.push({
+      kind: 'classmate’s name',
+      text: `${text} The total stays blank until you confirm it.`,
+    });
+    student.withClassmateName.push(submitter.key);
+  }
+
   for (const student of students) {
-    for (const submitter of student.submitters.filter(({ uploader }) => uploader)) {
-      for (const typed of submitter.typed) note(student, submitter, typed);
+    for (const submitter of student.submitters) {
+      if (submitter.uploader) for (const typed of submitter.typed) note(student, submitter, typed);
+
+      const earlierNames = new Set(submitter.files.flatMap(({ generated_for }) => generated_for ?? []));
+      for (const earlier of earlierNames) noteEarlierName(student, submitter, earlier);
     }
   }
 }
