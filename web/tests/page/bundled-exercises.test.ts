@@ -15,7 +15,10 @@ async function looksAt(she: Person, name: string): Promise<void> {
 /** Saves the submission under a name, and expects this verdict from the command line. */
 async function submits(she: Person, name: string, judged: RegExp): Promise<void> {
   await she.picks('Options', 'Save a submission');
-  await claimsWork(exercise(she), name);
+  // An exercise that depends on her name already has it.
+  const hasName = (await exercise(she).getByLabel('Name or ID').inputValue()) === name;
+  if (!hasName) await claimsWork(exercise(she), name);
+
   const [download] = await Promise.all([
     she.page.waitForEvent('download'),
     exercise(she).getByRole('button', { name: 'Save submission' }).click(),
