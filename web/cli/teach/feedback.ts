@@ -21,8 +21,10 @@ import { Failure } from '../status';
 import {
   hashesOfAssignment,
   hashesOfUploads,
+  linesAboutWork,
   referenceIn,
   referenceLine,
+  unreferencedCopiesOf,
   type Reference,
 } from './feedback-reference';
 import { feedbackText } from './feedback-text';
@@ -101,6 +103,7 @@ export async function writeFeedback(
   const earlier = join(folder, 'earlier');
   const backups: string[] = [];
   const taken = new Set<string>();
+  const works: string[][] = [];
   for (const student of classTable.students.filter(getsFeedback)) {
     const stem = wordsOf(feedbackNameOf(student)).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
     let name = stem + ENDING;
@@ -108,7 +111,9 @@ export async function writeFeedback(
     taken.add(name);
 
     const reference = referenceLine({ ...run, uploads: hashesOfUploads(student) });
-    const text = `${feedbackText(await feedbackFor(student))}\n${reference}\n`;
+    const feedback = feedbackText(await feedbackFor(student));
+    const text = `${feedback}\n${reference}\n`;
+    works.push(linesAboutWork(feedback));
 
     const backup = backUpUnlessEqual(join(folder, name), text, earlier);
     if (backup !== undefined) backups.push(backup);
@@ -116,10 +121,16 @@ export async function writeFeedback(
   }
   reportKept('Earlier feedback that differs', backups);
 
-  const moved: string[] = [];
+  const others = new Map<string, string>();
   for (const path of await otherFilesIn(folder, taken)) {
     const bytes = await reading(path, () => readFile(path));
-    if (!isOutdated(tolerantDecoder(bytes).decode(bytes), run, title)) continue;
+    others.set(path, tolerantDecoder(bytes).decode(bytes));
+  }
+
+  const withSameWork = unreferencedCopiesOf(works, others);
+  const moved: string[] = [];
+  for (const [path, text] of others) {
+    if (!isOutdated(text, run, title) && !withSameWork.has(path)) continue;
 
     const backup = backUpUnlessEqual(path, '', earlier);
     if (backup !== undefined) moved.push(backup);
@@ -143,7 +154,7 @@ async function otherFilesIn(folder: string, written: ReadonlySet<string>): Promi
 function isOutdated(text: string, run: Reference, title: string): boolean {
   const reference = referenceIn(text);
 
-  // Files of release 3.0 show only their assignment's title.
+  // Files of release 3.0 name their assignment only by its title.
   if (reference === undefined) return title !== '' && !text.split(/\r?\n/).includes(plain(title).trimEnd());
 
   const isSameAssignment = reference.assignment.some((hash) => run.assignment.includes(hash));

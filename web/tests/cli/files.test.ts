@@ -145,6 +145,29 @@ describe('a folder of feedback', () => {
 
     expect(files()).toEqual(['alex.feedback.txt', 'bo.feedback.txt', 'earlier/alan.feedback.1.txt']);
   });
+
+  test('tells by the graded work whose upload a file of release 3.0 is for', async () => {
+    const failedBy = (studentName: string, reason: string) =>
+      solved(`${studentName}.json`, { studentName, exercise: 'two-leaders', verdict: 'not solved', reason });
+    write({
+      al: failedBy('Al', 'S2 never leads.'),
+      others: failedBy('Bo', 'S3 never leads.') + solvedBy('Cy') + solvedBy('Di'),
+      late: solvedBy('Ed'),
+      'list.csv': 'Name\nAlan\nAlex\nBo\nCy\nDi\nEd\n',
+    });
+    await grade('al others', ' --roster list.csv --match Al.json=Alan');
+    for (const path of files().map((name) => `notes/${name}`)) {
+      const annotated = readFileSync(path, 'utf8').replace(/^Reference: .*/m, 'See me on Monday.');
+      write({ [path]: annotated.replaceAll('\n', '\r\n') });
+    }
+
+    await grade('al late', ' --roster list.csv --match Al.json=Alex');
+    expect(files()).toEqual([
+      ...['alex', 'bo', 'cy', 'di'].map((name) => `${name}.feedback.txt`),
+      'earlier/alan.feedback.1.txt',
+      'ed.feedback.txt',
+    ]);
+  });
 });
 
 describe('merge', () => {
