@@ -146,6 +146,15 @@ test('a run with too many requests is refused before it starts, unless its load 
   ).toBeNull();
 });
 
+test('a run that waits for a predicate stops when it reaches the limit of requests', async () => {
+  const heavy = { replicas: 1, end_ms: 60_000, workload: { rate: 10_000 } };
+
+  expect(await call(['run', '-', '--until', 'S1.term = 99'], JSON.stringify(heavy))).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('it reached the limit of 500,000 requests') as string,
+  });
+});
+
 test('a run goes on past its last action, and names the actions after a given end', async () => {
   const { measure } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof library;
   const actions = ['S1', 'S2', 'S3'].map((replica) => ({ at_ms: 15_000, do: 'crash', replica }));
