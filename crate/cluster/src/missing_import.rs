@@ -22,6 +22,14 @@ extern "C" {
     #[wasm_bindgen(js_namespace = Reflect)]
     fn get(object: &JsValue, key: &str) -> JsValue;
 
+    type Error;
+
+    #[wasm_bindgen(constructor)]
+    fn new() -> Error;
+
+    #[wasm_bindgen(method, getter)]
+    fn stack(this: &Error) -> Option<String>;
+
     #[wasm_bindgen(catch, js_namespace = Reflect, js_name = apply)]
     fn call(function: &JsValue, this: JsValue, arguments: Vec<JsValue>) -> Result<(), JsValue>;
 }
@@ -30,6 +38,11 @@ extern "C" {
 fn no_test_is_skipped() {
     // Rust's runner sets a panic hook, which wasm32 does not allow after any panic. A dependency's test runs first.
     if thread::panicking() {
+        return;
+    }
+
+    // An example in a doc comment is a program of its own, and needs no import. Rustdoc always gives it this name.
+    if Error::new().stack().is_some_and(|stack| stack.contains("rust_out.wasm")) {
         return;
     }
 

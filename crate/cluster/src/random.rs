@@ -8,7 +8,7 @@ use crate::panics::ensure;
 ///
 /// It also draws the faults of `faults()`, and a pinned revision keeps the run that a seed gives. So `oorandom`, which
 /// gives other numbers, cannot replace it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Random(Cell<u64>);
 
 impl Random {

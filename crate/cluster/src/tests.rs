@@ -1,11 +1,18 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
+mod advice;
+mod brute_force;
 mod effects;
+mod evidence;
 mod faults;
+#[cfg(feature = "proptest")]
+mod generated;
 mod machines;
 mod odd_machines;
 mod scripts;
+mod search;
 mod tasks;
+mod upgrades;
 
 use std::panic::{self, AssertUnwindSafe};
 use std::process::Command;

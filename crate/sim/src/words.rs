@@ -22,17 +22,21 @@ pub fn label(text: &str) -> String {
     if has_outer_space || text == NOT_SET { format!("\"{text}\"") } else { text.into() }
 }
 
-/// "put x=1", "cas lock=me if not set", "cas x=2 if it is 1".
+/// "put x=1", "cas lock=me if not set", "cas x=2 if it is 1", "delete lock if it is me".
 pub fn request_text(op: &Op) -> String {
     match op {
         Op::Get { key } => format!("get {}", label(key)),
         Op::Put { key, value } => format!("put {}={}", label(key), label(value)),
         Op::Delete { key } => format!("delete {}", label(key)),
         Op::CompareAndSet { key, expect, value } => {
-            let value = if value.is_empty() { "\"\"".into() } else { label(value) };
             let condition =
                 if expect.is_empty() { NOT_SET.into() } else { format!("it is {}", label(expect)) };
-            format!("cas {}={value} if {condition}", label(key))
+
+            if value.is_empty() {
+                format!("delete {} if {condition}", label(key))
+            } else {
+                format!("cas {}={} if {condition}", label(key), label(value))
+            }
         }
         Op::OpenSession { .. } | Op::Call { .. } => op.to_string(),
     }

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use playground_cluster::{Cluster, StateMachine, test};
 
 #[derive(Debug, Default, PartialEq)]
-struct Bank {
+pub struct Bank {
     accounts: BTreeMap<&'static str, u32>,
 }
 
 #[derive(Debug)]
-enum Command {
+pub enum Command {
     Deposit(&'static str, u32),
     Close(&'static str),
 }
@@ -76,5 +76,43 @@ fn a_deposit_counts_once() {
 
         task.wait();
         assert_eq!(client.call(Command::Close("ann")), 5, "the deposit has counted twice");
+    });
+}
+
+/// The release before, which let a closed account keep its balance.
+#[derive(Debug, Default, PartialEq)]
+pub struct OldBank(Bank);
+
+impl StateMachine for OldBank {
+    type Command = Command;
+    type Answer = u32;
+    type Snapshot = Vec<(&'static str, u32)>;
+
+    fn apply(&mut self, command: &Command) -> u32 {
+        match *command {
+            Command::Close(name) => self.0.accounts.get(name).copied().unwrap_or(0),
+            Command::Deposit(..) => self.0.apply(command),
+        }
+    }
+
+    fn snapshot(&self) -> Self::Snapshot {
+        self.0.snapshot()
+    }
+
+    fn restore(&mut self, snapshot: Self::Snapshot) {
+        self.0.restore(snapshot);
+    }
+}
+
+#[test]
+#[should_panic(
+    expected = "at entry 4 (`Deposit(\"ann\", 1)`), the earlier release answers `6`, but the new one answers `1`"
+)]
+fn an_upgrade_must_not_change_what_a_command_does() {
+    Cluster::builder().machine(Bank::default).earlier_machine(OldBank::default).test(|cluster| {
+        let [client] = cluster.clients();
+        client.call(Command::Deposit("ann", 5));
+        client.call(Command::Close("ann"));
+        client.call(Command::Deposit("ann", 1));
     });
 }

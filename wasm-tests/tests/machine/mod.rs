@@ -4,9 +4,13 @@
 //! cargo test -p wasm-tests machine
 //! wasm-pack test --node wasm-tests -- machine
 //! ```
+//!
+//! The tests with generated commands need `--features proptest`.
 
 mod bank;
 mod bugs;
 mod correct;
+#[cfg(feature = "proptest")]
+mod generated;
 mod programs;
 mod registry;

@@ -42,7 +42,10 @@ fn no_number_is_drawn_twice(has_fence: bool) {
         let tasks =
             cluster.clients().map(|one| one.spawn(async move |client| draw_number(client, has_fence).await));
 
-        if let [Ok(Some(first)), Ok(Some(second))] = tasks.map(Task::wait) {
+        let numbers = tasks.map(Task::wait);
+        cluster.sometimes(matches!(numbers, [Ok(Some(_)), Ok(Some(_))]), "both draw a number");
+
+        if let [Ok(Some(first)), Ok(Some(second))] = numbers {
             assert_ne!(first, second, "two clients drew the same number");
         }
     });
@@ -92,7 +95,10 @@ fn no_server_is_missed(starts_at_list: bool) {
         cluster.sleep_ms(200);
         bob.put("servers/b", "up");
 
-        if let Ok(servers) = watch.wait() {
+        let result = watch.wait();
+        cluster.sometimes(result.is_ok(), "the watch ends without an error");
+
+        if let Ok(servers) = result {
             assert!(servers.iter().eq(bob.list("servers/").0.keys()), "the watch has missed a server");
         }
     });

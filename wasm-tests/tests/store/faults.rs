@@ -211,7 +211,7 @@ fn the_search_tries_the_same_runs_natively_and_in_web_assembly() {
     });
 
     let sum = hashes.iter().copied().fold(0, u64::wrapping_add);
-    assert_eq!((hashes.len(), sum), (140, 5_446_697_388_855_996_174));
+    assert_eq!((hashes.len(), sum), (395, 5_732_915_482_553_939_657));
 }
 
 #[test]
@@ -236,7 +236,11 @@ fn a_fault_is_found_behind_many_calls_of_one_helper() {
 fn a_write_that_timed_out_without_a_fault_has_arrived_after_the_last_task() {
     with_faults(2).test(|cluster| {
         let [ann, bob] = cluster.clients();
-        let _ = ann.spawn(async |client| client.timeout_ms(1).put("x", "1").await).wait();
+        let task = ann.spawn(async |client| {
+            let _ = client.get("x").await;
+            client.timeout_ms(1).put("x", "1").await
+        });
+        let _ = task.wait();
 
         let value = bob.get("x");
         cluster.sleep_ms(1000);

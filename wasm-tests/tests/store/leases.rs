@@ -1,4 +1,4 @@
-//! `faults()` outlasts a lease of up to 60 s with each kind of fault that can, and a fenced program still passes.
+//! `faults()` outlasts a lease of up to five minutes with each kind of fault that can, and a fenced program still passes.
 
 use playground_cluster::{AsyncClient, Cluster, Fault, Task, Unavailable, test};
 
@@ -44,12 +44,12 @@ async fn sign(client: AsyncClient<'_>, Program { lease_ms, has_fence }: Program)
     client.compare_and_set("lease", Some(&lease), None).await.map(drop)
 }
 
-/// Runs the program with one kind of fault that can last long. One replica saves the heartbeats.
+/// Runs the program with one kind of fault that can last long.
 fn assert_no_name_is_lost(kind: Fault, program: Program) {
     let left_out =
         LONG_KINDS.into_iter().filter(|&other| other != kind).chain([Fault::LostRequest, Fault::LostAnswer]);
 
-    Cluster::builder().replicas(1).clients(2).seeds(1..=10).faults_except(left_out).test(|cluster| {
+    Cluster::builder().clients(2).seeds(1..=10).faults_except(left_out).test(|cluster| {
         let clients = cluster.clients::<2>();
         let tasks = clients.map(|client| client.spawn(async move |client| sign(client, program).await));
         let results = tasks.map(Task::wait);
@@ -74,32 +74,92 @@ macro_rules! is_found {
 is_found! {
     a_pause_outlasts_6_seconds: Pause, 6000.0;
     a_pause_outlasts_30_seconds: Pause, 30_000.0;
-    a_pause_outlasts_60_seconds: Pause, 60_000.0;
-    a_slow_request_outlasts_60_seconds: SlowRequest, 60_000.0;
-    a_cut_outlasts_60_seconds: CutOff, 60_000.0;
+    a_pause_outlasts_5_minutes: Pause, 300_000.0;
+    a_slow_request_outlasts_5_minutes: SlowRequest, 300_000.0;
+    a_cut_outlasts_5_minutes: CutOff, 300_000.0;
 }
 
 #[test]
 fn a_fenced_program_passes_although_it_waits_for_abandoned_leases() {
     for kind in LONG_KINDS {
-        assert_no_name_is_lost(kind, Program { lease_ms: 60_000.0, has_fence: true });
+        assert_no_name_is_lost(kind, Program { lease_ms: 300_000.0, has_fence: true });
     }
 }
 
 #[test]
 #[should_panic(expected = "the cancelled order came back")]
-fn a_late_write_outlasts_a_deadline_of_60_seconds() {
-    Cluster::builder().replicas(1).seeds([1]).faults_except([Fault::SlowRequest]).test(|cluster| {
+fn a_late_write_outlasts_a_deadline_of_5_minutes() {
+    Cluster::builder().seeds([1]).faults_except([Fault::SlowRequest]).test(|cluster| {
         let [ann] = cluster.clients();
         let task = ann.spawn(async |client| {
             let is_placed = client.put("order", "placed").await.is_ok();
             if !is_placed {
-                client.sleep_ms(60_000).await;
+                client.sleep_ms(300_000).await;
                 while client.delete("order").await.is_err() {}
             }
             is_placed
         });
 
         assert!(task.wait() || ann.get("order").is_none(), "the cancelled order came back");
+    });
+}
+
+/// Holds the lease for a while. With a plain `delete`, a late holder removes its successor's lease.
+async fn work_under_lease(
+    client: AsyncClient<'_>,
+    Program { lease_ms, has_fence }: Program,
+) -> Result<(), Unavailable> {
+    let lease = take_lease(client, lease_ms).await?;
+    client.sleep_ms(3000).await;
+
+    let seen = client.get("lease").await?;
+    let has_ended = client.now_ms() >= lease.parse().unwrap();
+    assert!(has_ended || seen.as_ref() == Some(&lease), "the lease was taken away");
+
+    if has_fence {
+        client.compare_and_set("lease", Some(&lease), None).await.map(drop)
+    } else {
+        client.delete("lease").await
+    }
+}
+
+fn assert_no_lease_is_taken_away(program: Program) {
+    Cluster::builder().clients(2).seeds([1]).faults().test(|cluster| {
+        let clients = cluster.clients::<2>();
+        let _ = clients
+            .map(|client| client.spawn(async move |client| work_under_lease(client, program).await))
+            .map(Task::wait);
+    });
+}
+
+macro_rules! late_release_is_found {
+    ($($name:ident: $lease_ms:literal;)+) => {$(
+        #[test]
+        #[should_panic(expected = "the lease was taken away")]
+        fn $name() {
+            assert_no_lease_is_taken_away(Program { lease_ms: $lease_ms, has_fence: false });
+        }
+    )+};
+}
+
+late_release_is_found! {
+    a_late_release_after_10_seconds: 10_000.0;
+    a_late_release_after_45_seconds: 45_000.0;
+    a_late_release_after_5_minutes: 300_000.0;
+}
+
+#[test]
+fn a_release_that_names_its_own_lease_passes() {
+    assert_no_lease_is_taken_away(Program { lease_ms: 30_000.0, has_fence: true });
+}
+
+#[test]
+fn clients_that_never_release_wait_for_each_others_leases() {
+    Cluster::builder().clients(3).seeds([1]).only_fault(Fault::LostRequest, "get").test(|cluster| {
+        let tasks = cluster
+            .clients::<3>()
+            .map(|client| client.spawn(async |client| take_lease(client, 300_000.0).await));
+        let results = tasks.map(Task::wait);
+        cluster.sometimes(results.iter().all(Result::is_ok), "all get the lease");
     });
 }

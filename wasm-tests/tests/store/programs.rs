@@ -80,6 +80,8 @@ fn no_update_is_lost() {
         let results = [ann.spawn(increment), bob.spawn(increment)].map(Task::wait);
 
         let certain = results.iter().filter(|result| result.is_ok()).count();
+        cluster.sometimes(certain == 2, "both increments succeed");
+
         let count = ann.get("count").map_or(0, |text| text.parse().unwrap());
         assert!(count >= certain, "an update was lost");
         assert!(count <= results.len(), "an update was counted twice");
@@ -114,6 +116,8 @@ fn no_number_is_drawn_twice() {
         ann.put("number", "1 0");
 
         let results = [ann.spawn(draw_number), bob.spawn(draw_number)].map(Task::wait);
+        cluster.sometimes(results.iter().all(Result::is_ok), "both draw a number");
+
         if let [Ok(first), Ok(second)] = results {
             assert_ne!(first, second, "two clients drew the same number");
         }

@@ -15,7 +15,7 @@ import {
   jsonCopy,
 } from './arguments';
 import { clientOf, DEFAULT_TIMEOUT_MS, type Call, type CallResult, type ClusterClient } from './client';
-import { waitFor, waitUntil } from './conditions';
+import { waitFor, waitUntil, type WaitOptions } from './conditions';
 import { configure } from './configure';
 import { core } from './core';
 import { Driver } from './driver';
@@ -191,23 +191,23 @@ export class Cluster {
 
   /**
    * Waits until `condition` returns true. It is called after each event, and may look at the cluster, but neither act
-   * nor wait. If it throws, this call rejects with that error. After 10 s, it rejects with an `Unavailable`.
+   * nor wait. If it throws, this call rejects with that error. At its timeout, it rejects with an `Unavailable`.
    */
-  async waitUntil(condition: () => boolean): Promise<void> {
+  async waitUntil(condition: () => boolean, options: WaitOptions = {}): Promise<void> {
     const given: unknown = condition;
     if (typeof given !== 'function')
       throw new Refused({ place: 'condition', message: 'expected a function' });
 
-    await waitUntil(this.#driver, condition);
+    await waitUntil(this.#driver, condition, options);
   }
 
   /**
-   * Waits until an expression in the page's language for predicates is true: `S2.commitIndex = 3`. After 10 s, rejects
-   * with an `Unavailable`.
+   * Waits until an expression in the page's language for predicates is true: `S2.commitIndex = 3`. At its timeout,
+   * it rejects with an `Unavailable`.
    */
-  async waitFor(expression: string): Promise<void> {
+  async waitFor(expression: string, options: WaitOptions = {}): Promise<void> {
     checkText(expression, 'expression', 'pass one such as "S1.term = 2"');
-    await waitFor(this.#driver, expression);
+    await waitFor(this.#driver, expression, options);
   }
 
   /**

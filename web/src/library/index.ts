@@ -5,6 +5,7 @@
  */
 export { Unavailable } from './client';
 export type { Client, ClusterClient, RequestOptions } from './client';
+export type { WaitOptions } from './conditions';
 export { Cluster } from './cluster';
 export type { Action } from '../engine/protocol/protocol';
 export { compare } from './compare';

@@ -297,6 +297,18 @@ test('a condition that throws fails only its own call', async () => {
   ]);
 });
 
+test('a wait can have another limit, and describes the replicas only if they are in trouble', async () => {
+  const { cluster } = start();
+  await expect(cluster.waitUntil(() => false)).rejects.toThrow(
+    /^the condition is still false after 10000 ms\nFor another limit, add the option `timeout_ms`\.$/,
+  );
+
+  await cluster.waitUntil(() => cluster.now > 25_000, { timeout_ms: 20_000 });
+  await cluster.waitFor('time > 40000', { timeout_ms: 20_000 });
+
+  await expect(cluster.waitFor('S1.up', { timeout: 5 } as never)).rejects.toThrow('options.timeout');
+});
+
 test('`waitUntil` and `configure` give up after 10 s', async () => {
   const { cluster } = start({ voters: 3 });
   cluster.crash('S4');

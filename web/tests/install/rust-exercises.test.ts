@@ -1,5 +1,5 @@
-/** The exercises work in a teacher's own repository, under `cargo test` and under `wasm-pack test`. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+/** The exercises work in a teacher's own repository, and a user's Rust tests work under `wasm-pack test`. */
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folder, ROOT, run, TARGET } from './installed';
@@ -50,4 +50,25 @@ test('wasm-pack fails if a test lacks the import of `test`, also in an inner mod
     writeFileSync(join(folder, 'tests/plain.rs'), source);
     await expect(run('wasm-pack', wasmPack, ENV)).rejects.toThrow('skips the test at tests/plain.rs:1');
   }
+});
+
+test('wasm-pack does not take an example in a doc comment for a skipped test', async () => {
+  await copyExercises();
+  const example = '/// ```\n/// playground_cluster::Cluster::test(|_| ());\n/// ```\npub fn documented() {}';
+  writeFileSync(join(folder, 'src/lib.rs'), example);
+
+  const manifest = readFileSync(join(folder, 'Cargo.toml'), 'utf8');
+  writeFileSync(join(folder, 'Cargo.toml'), manifest.replace('doctest = false', ''));
+  rmSync(join(folder, 'tests'), { recursive: true });
+
+  expect(await run('wasm-pack', ['test', '--mode', 'no-install', '--node'], ENV)).toContain(
+    'no_test_is_skipped',
+  );
+});
+
+test('a seed gives the recorded input under wasm-pack too', async () => {
+  const options = ['--features', 'proptest', '--test', 'node', '--', 'generated'];
+  const wasmPack = ['test', '--mode', 'no-install', '--node', 'wasm-tests', ...options];
+
+  expect(await run('wasm-pack', wasmPack, ENV, ROOT)).toContain('3 passed');
 });

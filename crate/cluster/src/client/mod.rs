@@ -11,7 +11,7 @@ use std::rc::Rc;
 use playground_raft::kv::{Op, Text};
 use playground_raft::raft::Micros;
 use playground_sim::scenario::{Action, ClientId, MAX_TEXT_BYTES, Target};
-use playground_sim::sim::Reply;
+use playground_sim::sim::{ClientOperation, Reply};
 
 use crate::driver::{Driver, TIMEOUT_MS};
 use crate::errors::Unavailable;
@@ -67,13 +67,8 @@ impl<'a, M> Client<'a, M> {
     #[track_caller]
     fn start<T>(self, op: Op, read: fn(&Served<'_>) -> Option<T>) -> Pending<'a, T> {
         let Self { driver, id, to, .. } = self;
-        let description = match op.key() {
-            Some(key) => format!("{id}'s {} of {:?}", op.name(), key.as_str()),
-            None => format!("{id}'s call `{}`", short_request_text(&op)),
-        };
-
         let request = or_fail(driver.act(Action::Request { client: id, to, op, way: None }));
-        Pending { driver, request, description, read, has_failed: Cell::new(false) }
+        Pending { driver, request, read, has_failed: Cell::new(false) }
     }
 }
 
@@ -204,8 +199,6 @@ pub struct Pending<'a, T> {
     driver: &'a Driver,
     /// Its place in the clients' history.
     pub(crate) request: usize,
-    /// For messages: `C1's put of "x"`.
-    description: String,
     /// Gives the answer, if it is known.
     read: fn(&Served<'_>) -> Option<T>,
     /// Whether the last wait for it failed.
@@ -267,15 +260,23 @@ impl<T> Pending<'_, T> {
 
     #[track_caller]
     fn served(&self) -> T {
-        let request = &self.description;
+        let error = match self.wait() {
+            Ok(answer) => return answer,
+            Err(error) => error,
+        };
 
-        match (self.wait(), self.reply()) {
-            (Ok(answer), _) => answer,
-            (_, None) => fail!("{request} got no answer in {TIMEOUT_MS} ms, and may still take effect"),
-            (_, Some(Reply::SessionExpired)) => {
+        let request =
+            self.driver.operation(self.request, |ClientOperation { client, op, .. }| match op.key() {
+                Some(key) => format!("{client}'s {} of {:?}", op.name(), key.as_str()),
+                None => format!("{client}'s call `{}`", short_request_text(op)),
+            });
+
+        match self.reply() {
+            None => fail!("{request} got no answer in {TIMEOUT_MS} ms, and may still take effect"),
+            Some(Reply::SessionExpired) => {
                 fail!("{request} may or may not have taken effect, because its session has expired")
             }
-            (Err(error), _) => fail!("{request}: {error}"),
+            Some(_) => fail!("{request}: {error}"),
         }
     }
 }

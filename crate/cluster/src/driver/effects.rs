@@ -55,10 +55,14 @@ impl Driver {
     #[track_caller]
     pub(crate) fn act_for_test(&self, action: Action) -> Result<Option<u64>, Refused> {
         let origin = Origin::Test(Location::caller(), action.name());
+        self.give_way_to_test();
 
         match self.run_action(action) {
             (_, ActionOutcome::Done) => Ok(None),
-            (_, ActionOutcome::NoEffect(reason)) => Err(Refused(reason)),
+            (_, ActionOutcome::NoEffect(reason)) => {
+                self.note_refused_action();
+                Err(Refused(reason))
+            }
             (_, ActionOutcome::Started(fault)) => {
                 self.asked.started.borrow_mut().push((origin, fault));
                 Ok(Some(fault))
@@ -133,8 +137,8 @@ impl Effects {
 
     /// Fails the test if an action has never taken effect.
     #[track_caller]
-    pub(crate) fn check(self) {
-        if let Some(message) = self.0.into_values().flatten().next() {
+    pub(crate) fn check(&self) {
+        if let Some(message) = self.0.values().flatten().next() {
             fail!("{message}");
         }
     }

@@ -2,18 +2,18 @@
 
 use std::any::Any;
 
-use crate::machine::{AnyMachines, Finding, Machines, Record, StateMachine};
+use crate::machine::{AnyMachines, ClockWait, Finding, Machines, Record, StateMachine};
 
 use super::{Driver, Watch};
 
 pub(super) struct OwnMachines {
     all: Box<dyn AnyMachines>,
-    is_first_run: bool,
+    clock_wait: ClockWait,
 }
 
 impl Driver {
-    pub(crate) fn start_machines(&self, all: Box<dyn AnyMachines>, is_first_run: bool) {
-        self.machines.get_or_init(|| OwnMachines { all, is_first_run });
+    pub(crate) fn start_machines(&self, all: Box<dyn AnyMachines>, clock_wait: ClockWait) {
+        self.machines.get_or_init(|| OwnMachines { all, clock_wait });
     }
 
     pub(crate) fn machines<M: StateMachine>(&self) -> &Machines<M> {
@@ -49,10 +49,9 @@ impl Driver {
     pub(crate) fn finish_machines(&self) {
         let Some(machines) = self.machines.get() else { return };
 
-        // A machine that reads the real clock now gets other milliseconds. In wasm32, reading that clock panics.
-        if machines.is_first_run && cfg!(not(target_arch = "wasm32")) {
-            std::thread::sleep(std::time::Duration::from_millis(1));
+        if machines.all.record().count() > 0 {
+            machines.clock_wait.wait_once();
         }
-        machines.all.finish(machines.is_first_run);
+        machines.all.finish();
     }
 }

@@ -19,6 +19,7 @@ pub(super) fn cause_of<M: StateMachine>(
 ) -> Box<Mismatch> {
     // If `apply` is not deterministic, restored machines differ too.
     let mismatch = match mismatch.progress.origin {
+        Origin::Untouched | Origin::EarlierRelease | Origin::Upgrade { .. } => return mismatch,
         Origin::Log => mismatch,
         _ => checks.check_replays(REPLAYS_BEFORE_BLAME).err().unwrap_or(mismatch),
     };

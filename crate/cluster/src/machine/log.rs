@@ -1,4 +1,5 @@
-//! The executed commands, and the machines that apply them. Only this file calls the test's own methods.
+//! The executed commands, and the machines that apply them. Each call of the test's own methods goes through
+//! [`Log::during`], so that a panic can name it.
 
 use std::cell::{Cell, RefCell};
 use std::fmt::Debug;
@@ -31,6 +32,14 @@ pub(super) enum Origin {
     SecondRestart {
         earlier: usize,
     },
+    /// It has applied nothing, while another machine has applied the log.
+    Untouched,
+    /// A machine of the release before has applied the whole log.
+    EarlierRelease,
+    /// Its snapshot is from a machine of the release before.
+    Upgrade {
+        snapshot: usize,
+    },
 }
 
 impl Origin {
@@ -60,8 +69,13 @@ pub(super) struct Progress {
     pub(super) replica: Option<NodeId>,
 }
 
-/// The method that is running. After its panic, this still names it.
-pub(super) type Running = Rc<Cell<Option<(Method, Progress)>>>;
+/// The calls of the test's own methods.
+#[derive(Default)]
+pub(super) struct Calls {
+    /// The method that is running. After its panic, this still names it.
+    pub(super) running: Cell<Option<(Method, Progress)>>,
+    pub(super) count: Cell<u64>,
+}
 
 /// One instance of the test's machine.
 pub(super) struct Instance<M> {
@@ -127,20 +141,20 @@ pub(super) struct Executed<M: StateMachine> {
 
 pub(super) struct Log<M: StateMachine> {
     new: NewMachine<M>,
-    running: Running,
+    calls: Rc<Calls>,
     pub(super) entries: Vec<Executed<M>>,
     /// The fields that `==` ignores, and in how many states we have looked for them.
     ignored: RefCell<(Vec<Vec<String>>, usize)>,
 }
 
 impl<M: StateMachine> Log<M> {
-    pub(super) fn new(new: NewMachine<M>, running: Running) -> Self {
-        Self { new, running, entries: Vec::new(), ignored: RefCell::default() }
+    pub(super) fn new(new: NewMachine<M>, calls: Rc<Calls>) -> Self {
+        Self { new, calls, entries: Vec::new(), ignored: RefCell::default() }
     }
 
     /// An empty log for the same kind of machine.
     pub(super) fn emptied(&self) -> Self {
-        Self::new(Rc::clone(&self.new), Rc::clone(&self.running))
+        Self::new(Rc::clone(&self.new), Rc::clone(&self.calls))
     }
 
     /// How many commands were executed up to this entry.
@@ -164,13 +178,15 @@ impl<M: StateMachine> Log<M> {
         while instance.progress.applied < count {
             let entry = &self.entries[instance.progress.applied];
             let answer = self.apply(instance, &entry.command);
-
-            if let Some(mismatch) = mismatch_of(instance.progress, Compared::Answers, &entry.answer, &answer)
-            {
-                return Err(mismatch);
-            }
+            self.compare_answer(instance.progress, &answer)?;
         }
         Ok(())
+    }
+
+    /// Compares a machine's last answer with the first machine's.
+    pub(super) fn compare_answer(&self, progress: Progress, answer: &M::Answer) -> Checked {
+        let expected = &self.entries[progress.applied - 1].answer;
+        mismatch_of(progress, Compared::Answers, expected, answer).map_or(Ok(()), Err)
     }
 
     pub(super) fn apply(&self, instance: &mut Instance<M>, command: &M::Command) -> M::Answer {
@@ -263,10 +279,11 @@ impl<M: StateMachine> Log<M> {
         fields.clone()
     }
 
-    fn during<T>(&self, method: Method, progress: Progress, run: impl FnOnce() -> T) -> T {
-        self.running.set(Some((method, progress)));
+    pub(super) fn during<T>(&self, method: Method, progress: Progress, run: impl FnOnce() -> T) -> T {
+        self.calls.count.update(|count| count + 1);
+        self.calls.running.set(Some((method, progress)));
         let result = run();
-        self.running.set(None);
+        self.calls.running.set(None);
         result
     }
 }

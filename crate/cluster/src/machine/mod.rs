@@ -6,19 +6,25 @@
 
 mod cause;
 mod checks;
+mod clock;
 mod debug_text;
 mod difference;
 mod log;
 mod record;
 mod replicas;
+mod sharing;
 mod shorten;
+mod upgrade;
 mod words;
 
 use std::fmt::Debug;
 use std::rc::Rc;
 
-pub(crate) use record::{Record, Row, Table};
+pub(crate) use checks::Thoroughness;
+pub(crate) use clock::ClockWait;
+pub(crate) use record::{CallResults, Record, Row, Table};
 pub(crate) use replicas::{AnyMachines, Machines};
+pub(crate) use upgrade::{Earlier, NewEarlier};
 pub(crate) use words::Finding;
 
 /// What Raft replicates in a test with [`Builder::machine`](crate::Builder::machine).
@@ -90,15 +96,28 @@ impl<M: StateMachine> Replicated for M {}
 
 pub(crate) type NewMachine<M> = Rc<dyn Fn() -> M>;
 
+/// What creates a test's machines.
+pub struct Factories<M: StateMachine> {
+    pub(crate) new: NewMachine<M>,
+    /// For the release before, if the test has one.
+    pub(crate) earlier: Option<NewEarlier<M>>,
+}
+
+impl<M: StateMachine> Clone for Factories<M> {
+    fn clone(&self) -> Self {
+        Self { new: Rc::clone(&self.new), earlier: self.earlier.clone() }
+    }
+}
+
 pub(crate) mod sealed {
-    use super::{AnyMachines, Debug, Machines, NewMachine, StateMachine, Store};
+    use super::{AnyMachines, Debug, Factories, Machines, StateMachine, Store, Thoroughness};
 
     pub trait Sealed: Debug + 'static {
         /// What a builder keeps to create machines. The store needs nothing, so its builder is `Send`.
         type New: Clone;
 
         /// The machines of one run.
-        fn start(new: &Self::New, replicas: u8) -> Started;
+        fn start(new: &Self::New, replicas: u8, thoroughness: Thoroughness) -> Started;
     }
 
     /// Hides the crate's own types from the public trait.
@@ -107,16 +126,16 @@ pub(crate) mod sealed {
     impl Sealed for Store {
         type New = ();
 
-        fn start((): &(), _: u8) -> Started {
+        fn start((): &(), _: u8, _: Thoroughness) -> Started {
             Started(None)
         }
     }
 
     impl<M: StateMachine> Sealed for M {
-        type New = NewMachine<M>;
+        type New = Factories<M>;
 
-        fn start(new: &Self::New, replicas: u8) -> Started {
-            Started(Some(Box::new(Machines::new(new.clone(), replicas))))
+        fn start(new: &Self::New, replicas: u8, thoroughness: Thoroughness) -> Started {
+            Started(Some(Box::new(Machines::new(new, replicas, thoroughness))))
         }
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Nothing here is borrowed while the test's own code runs, because a panic in wasm32 does not unwind.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, Ref, RefCell};
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use playground_raft::kv::Text;
 use playground_raft::raft::LogIndex;
 
 use super::debug_text::Value;
-use super::log::{Compared, Mismatch, Running};
+use super::log::{Calls, Compared, Mismatch};
 use super::shorten::{MAX_LETTERS, shortened, shortened_pair};
 use super::words::{self, Finding};
 
@@ -44,16 +45,47 @@ pub(crate) struct Row {
     pub(crate) state: Option<String>,
 }
 
+/// What each call has done, by its place in the clients' history.
+pub(crate) struct CallResults<'a> {
+    entries: Ref<'a, Vec<Entry>>,
+    positions: BTreeMap<usize, usize>,
+    first_state: Option<&'a str>,
+}
+
+impl CallResults<'_> {
+    /// `None` if the call was never executed.
+    pub(crate) fn answer(&self, request: usize) -> Option<&str> {
+        self.entries[*self.positions.get(&request)?].answer.as_deref()
+    }
+
+    pub(crate) fn command(&self, request: usize) -> Option<&str> {
+        Some(&self.entries[*self.positions.get(&request)?].command)
+    }
+
+    /// The states before and after a call. `None` if one of them was too long to keep.
+    pub(crate) fn states_around(&self, request: usize) -> Option<(&str, &str)> {
+        let position = *self.positions.get(&request)?;
+        let state = |position: usize| self.entries[position].state.as_deref();
+        position.checked_sub(1).map_or(self.first_state, state).zip(state(position))
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct Record {
     entries: RefCell<Vec<Entry>>,
+    /// The text of a new machine, unless it is too long to keep.
+    first_state: OnceCell<Option<String>>,
     /// How many of the next states are not printed, because the last one was long.
     states_to_skip: Cell<usize>,
-    pub(super) running: Running,
+    pub(super) calls: Rc<Calls>,
     mismatch: RefCell<Option<Rc<Mismatch>>>,
 }
 
 impl Record {
+    pub(super) fn add_first_state(&self, state: &impl Debug) {
+        self.first_state.get_or_init(|| self.short_text(state));
+    }
+
     pub(super) fn add_entry(&self, index: LogIndex, request: usize, command: Text) {
         self.entries.borrow_mut().push(Entry { index, request, command, answer: None, state: None });
     }
@@ -64,6 +96,31 @@ impl Record {
             last.answer = Some(answer);
             last.state = state;
         }
+    }
+
+    /// How many commands were executed.
+    pub(crate) fn count(&self) -> usize {
+        self.entries.borrow().len()
+    }
+
+    /// How often any machine's methods were called.
+    pub(crate) fn method_calls(&self) -> u64 {
+        self.calls.count.get()
+    }
+
+    /// The entry of this call, or else the last one of an earlier call. Zero if there is neither.
+    pub(crate) fn index_near(&self, request: usize) -> LogIndex {
+        let entries = self.entries.borrow();
+        let own = entries.iter().find(|entry| entry.request == request);
+        let before = || entries.iter().take_while(|entry| entry.request < request).last();
+        own.or_else(before).map_or(LogIndex::ZERO, |entry| entry.index)
+    }
+
+    pub(crate) fn call_results(&self) -> CallResults<'_> {
+        let entries = self.entries.borrow();
+        let positions =
+            entries.iter().enumerate().map(|(position, entry)| (entry.request, position)).collect();
+        CallResults { entries, positions, first_state: self.first_state.get().and_then(Option::as_deref) }
     }
 
     /// The longer a state is, the less often we print it, so that each command costs the same. We cannot stop in the
@@ -85,7 +142,7 @@ impl Record {
 
     /// Whether machines have differed, or one has panicked.
     pub(crate) fn has_failed(&self) -> bool {
-        self.running.get().is_some() || self.mismatch.borrow().is_some()
+        self.calls.running.get().is_some() || self.mismatch.borrow().is_some()
     }
 
     pub(crate) fn finding(&self) -> Option<Finding> {
@@ -93,7 +150,7 @@ impl Record {
             return Some(words::of_mismatch(mismatch, self));
         }
 
-        let (method, progress) = self.running.get()?;
+        let (method, progress) = self.calls.running.get()?;
         Some(words::of_panic(method, progress, self))
     }
 
@@ -120,14 +177,17 @@ impl Record {
         self.entries.borrow().get(count.checked_sub(1)?).map(read)
     }
 
-    /// The last rows, or earlier ones if that is where the machine has failed.
-    pub(crate) fn table(&self, limit: usize) -> Table {
+    /// The last rows, or earlier ones if that is where the machine has failed, or else where the first fault was.
+    pub(crate) fn table(&self, limit: usize, fault_at: Option<LogIndex>) -> Table {
         let entries = self.entries.borrow();
         let mismatch = self.mismatch.borrow();
 
         let failed = mismatch.as_ref().map(|mismatch| mismatch.progress);
-        let failed = failed.or_else(|| Some(self.running.get()?.1));
-        let end = failed.map_or(entries.len(), |failed| (failed.applied + limit / 2).max(limit));
+        let failed = failed.or_else(|| Some(self.calls.running.get()?.1));
+        let at_fault = fault_at.map(|index| entries.partition_point(|entry| entry.index <= index));
+
+        let center = failed.map(|failed| failed.applied).or(at_fault);
+        let end = center.map_or(entries.len(), |center| (center + limit / 2).max(limit));
         let end = end.min(entries.len());
         let start = end.saturating_sub(limit);
 

@@ -1,23 +1,29 @@
 //! Shortens a long value, and keeps the parts in which it differs from another.
 
-use super::debug_text::{Group, Value};
+use super::debug_text::{Group, Item, Value};
 use super::difference::{alike_groups, partners};
 
 /// The most letters of a command, an answer or a state.
 pub(super) const MAX_LETTERS: usize = 200;
 
-/// How many items of each collection, and how many letters of each text stay. The first pair that fits is used.
-const LIMITS: [Limit; 5] = [
-    Limit { items: 8, letters: 80 },
-    Limit { items: 4, letters: 60 },
-    Limit { items: 2, letters: 40 },
-    Limit { items: 1, letters: 30 },
-    Limit { items: 0, letters: 30 },
+/// What stays of a value. The first limit that fits is used.
+const LIMITS: [Limit; 8] = [
+    Limit { items: 8, changes: 8, letters: 80 },
+    Limit { items: 4, changes: 4, letters: 60 },
+    Limit { items: 2, changes: 2, letters: 40 },
+    Limit { items: 1, changes: 2, letters: 30 },
+    Limit { items: 0, changes: 8, letters: 30 },
+    Limit { items: 0, changes: 4, letters: 30 },
+    Limit { items: 0, changes: 2, letters: 30 },
+    Limit { items: 0, changes: 1, letters: 30 },
 ];
 
 #[derive(Clone, Copy)]
 struct Limit {
+    /// The first items of each collection. With none, a struct also loses its fields that have not changed.
     items: usize,
+    /// The items of each collection that differ from the other value's.
+    changes: usize,
     letters: usize,
 }
 
@@ -68,6 +74,8 @@ fn within(limit: Limit, value: &Value, other: Option<&Value>) -> String {
     let counterparts = counterparts(group, other_group);
     let is_kept = kept_items(limit, group, other_group, &counterparts);
 
+    let is_cut = is_kept.contains(&false);
+
     let mut texts = Vec::new();
     let mut left_out = 0;
     for ((item, counterpart), is_kept) in group.items.iter().zip(counterparts).zip(is_kept) {
@@ -80,7 +88,21 @@ fn within(limit: Limit, value: &Value, other: Option<&Value>) -> String {
         }
     }
     texts.extend(gap(group, left_out));
+
+    // Among items that are left out, a reader cannot see that one is gone.
+    if is_cut && let Some(other) = other_group.filter(|other| other.is_map_or_set()) {
+        texts.extend(gone_items(limit, group, other));
+    }
     group.around(&texts)
+}
+
+/// `without 7`, for the first keys that only the other map has.
+fn gone_items(limit: Limit, group: &Group, other: &Group) -> Vec<String> {
+    let gone = other.items.iter().zip(partners(other, group)).filter(|(_, partner)| partner.is_none());
+    let name = |item: &Item| item.key.clone().unwrap_or_else(|| item.value.to_string());
+
+    let text = |(item, _)| format!("without {}", text_around_difference(&name(item), None, limit.letters));
+    gone.take(limit.changes).map(text).collect()
 }
 
 /// For each item, the value that corresponds to it in the other group.
@@ -111,8 +133,16 @@ fn kept_items(
         }
     }
 
-    let mut is_kept: Vec<bool> = (0..count).map(|nth| nth < limit.items).collect();
-    for nth in differing.into_iter().take(limit.items.max(1)) {
+    // A clock changes with every command, so a collection that has changed says more.
+    if group.is_struct() {
+        differing.sort_by_key(|&nth| matches!(group.items[nth].value, Value::Text(_)));
+    }
+
+    // A struct that is new has nothing to be compared with, and its first fields say what it is.
+    let first = if group.is_struct() && other.is_none() { limit.changes / 2 } else { limit.items };
+
+    let mut is_kept: Vec<bool> = (0..count).map(|nth| nth < first).collect();
+    for nth in differing.into_iter().take(limit.changes) {
         is_kept[nth] = true;
     }
     is_kept
@@ -151,7 +181,34 @@ fn text_around_difference(text: &str, other: Option<&Value>, max_letters: usize)
 
 #[cfg(test)]
 mod tests {
-    use super::{Value, shortened_pair};
+    use super::{MAX_LETTERS, Value, shortened, shortened_pair};
+
+    #[test]
+    fn what_has_changed_in_a_map_is_shown_beside_a_clock() {
+        let state = |now: u32, jobs: &[u32]| {
+            let job = |id: &u32| {
+                format!(
+                    r#"{id}: Job {{ name: "send the mail", owner: Some("worker"), tries: 1, until: 9000 }}"#
+                )
+            };
+            let jobs = jobs.iter().map(job).collect::<Vec<_>>().join(", ");
+            Value::read(&format!(
+                "Sm(Queue {{ next_id: 9, now: {now}, jobs: {{{jobs}}}, done: {{{}: 1}}, dead_letters: [{}] }})",
+                job(&0),
+                job(&0)
+            ))
+        };
+        let before = state(7000, &[1, 2, 3]);
+
+        let added = shortened(&state(7291, &[1, 2, 3, 4]), Some(&before), MAX_LETTERS);
+        assert!(
+            added.contains("now: 7291") && added.contains(r#"4: Job { name: "send the mail""#),
+            "{added}"
+        );
+
+        let removed = shortened(&state(7291, &[1, 3]), Some(&before), MAX_LETTERS);
+        assert!(removed.contains("jobs: {… 2 more, without 2}"), "{removed}");
+    }
 
     #[test]
     fn what_is_alike_in_two_values_is_shortened_alike() {

@@ -70,7 +70,7 @@ fn fragment_of(driver: &Driver, panic: Option<&Panic>) -> Option<String> {
 
     let Some(record) = driver.machine_record() else { return packed(keys) };
     MAX_ROWS.into_iter().find_map(|max_rows| {
-        let machine = ("machine", machine::json(record, hash, max_rows));
+        let machine = ("machine", machine::json(driver, record, max_rows));
         packed([keys.clone(), vec![machine]].concat())
     })
 }

@@ -1,21 +1,32 @@
 //! Writes a link's key `machine`, which `web/src/share/machine.ts` reads.
 
-use playground_raft::kv::Digest;
+use playground_raft::raft::LogIndex;
 use playground_sim::json::Json;
 
+use crate::driver::Driver;
 use crate::machine::{Finding, Record, Row, Table};
 
 use super::json::{number, object, text};
 
-pub(super) fn json(record: &Record, hash: Digest, max_rows: usize) -> Json {
-    let Table { rows, before, after } = record.table(max_rows);
+pub(super) fn json(driver: &Driver, record: &Record, max_rows: usize) -> Json {
+    let indexes: Vec<LogIndex> =
+        driver.faults.hits.borrow().iter().map(|hit| record.index_near(hit.request)).collect();
+    let Table { rows, before, after } = record.table(max_rows, indexes.first().copied());
 
     let mut keys = vec![
-        ("hash", text(hash)),
+        ("hash", text(driver.moment().hash)),
         ("entries", Json::List(rows.into_iter().map(row_json).collect())),
         ("before", number(before as u64)),
         ("after", number(after as u64)),
     ];
+    if !indexes.is_empty() {
+        let fault_json =
+            |(index, words): (LogIndex, String)| object([("index", number(index.0)), ("text", text(words))]);
+        keys.push((
+            "faults",
+            Json::List(indexes.into_iter().zip(driver.fault_texts()).map(fault_json).collect()),
+        ));
+    }
     keys.extend(record.finding().map(|finding| ("finding", finding_json(finding))));
     object(keys)
 }

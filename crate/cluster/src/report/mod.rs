@@ -80,6 +80,14 @@ pub(crate) fn print(text: &str) {
     wasm_bindgen_test::console_log!("{text}");
 }
 
+/// Like [`print`], but `cargo test` shows it even for a test that passes.
+pub(crate) fn print_uncaptured(text: &str) {
+    #[cfg(not(target_arch = "wasm32"))]
+    let _ = std::io::Write::write_all(&mut std::io::stderr(), format!("{text}\n").as_bytes());
+    #[cfg(target_arch = "wasm32")]
+    print(text);
+}
+
 pub(crate) fn report(driver: &Driver, panic: Option<&Panic>) -> String {
     let task = driver.executor.current_name().or_else(|| driver.executor.stuck_name());
     let in_task = task.map_or_default(|task| format!(", in {task}"));

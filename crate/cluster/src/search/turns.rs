@@ -21,10 +21,11 @@ struct Spawns {
 
 impl Turns {
     pub(super) fn add(&mut self, driver: &Driver) {
-        let mut clients: BTreeMap<&Location<'_>, BTreeSet<ClientId>> = BTreeMap::new();
+        // Tasks with one of the test's faults between them, such as a restart, take turns on purpose.
+        let mut clients: BTreeMap<(&Location<'_>, u32), BTreeSet<ClientId>> = BTreeMap::new();
 
         for (task, has_overlapped) in driver.executor.overlaps() {
-            let of_line = clients.entry(task.spawned_at).or_default();
+            let of_line = clients.entry((task.spawned_at, task.after_actions)).or_default();
             of_line.insert(task.client);
 
             let spawns = self.0.entry(task.spawned_at).or_default();

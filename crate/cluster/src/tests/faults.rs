@@ -9,10 +9,10 @@ use playground_sim::scenario::{GiveUpReason, Scenario};
 use super::{assert_fails, failure_of, printed_by};
 use crate::driver::Driver;
 use crate::faults::{Choice, Kind};
-use crate::{AsyncClient, Builder, Cluster, Fault, Task, panics, report};
+use crate::{AsyncClient, Builder, Cluster, Fault, Replicated, Task, panics, report};
 
 /// The report of a test that fails: its sentence, and the rest before the link.
-fn report_of(builder: Builder, body: impl Fn(&Cluster)) -> (String, String) {
+pub(super) fn report_of<M: Replicated>(builder: Builder<M>, body: impl Fn(&Cluster<M>)) -> (String, String) {
     let mut last = None;
     failure_of(|| {
         builder.faults().test(|cluster| {
@@ -27,7 +27,7 @@ fn report_of(builder: Builder, body: impl Fn(&Cluster)) -> (String, String) {
     last.unwrap()
 }
 
-async fn put_until_ok(client: AsyncClient<'_>, key: &str, value: &str) {
+pub(super) async fn put_until_ok(client: AsyncClient<'_>, key: &str, value: &str) {
     while client.put(key, value).await.is_err() {}
 }
 
@@ -253,7 +253,7 @@ fn the_report_of_a_stuck_task_leads_with_the_line_of_its_spawn() {
 
 #[test]
 fn a_slow_request_that_times_out_is_said_to_do_so() {
-    let (sentence, report) = report_of(Cluster::builder(), |cluster| {
+    let (sentence, report) = report_of(Cluster::builder().faults_except([Fault::LostRequest]), |cluster| {
         let [ann] = cluster.clients();
         ann.put("x", "1");
 
@@ -265,8 +265,8 @@ fn a_slow_request_that_times_out_is_said_to_do_so() {
         assert!(is_ok || end - start < 3999.0);
     });
 
-    assert!(sentence.ends_with("arrives 5000 ms late, so it times out."), "{sentence}");
-    assert!(report.contains("may or may not take effect"), "{report}");
+    assert!(sentence.ends_with("arrives 4000 ms late, so it times out."), "{sentence}");
+    assert!(report.starts_with("The test failed at"), "a get changes nothing, so no advice fits: {report}");
 }
 
 #[test]

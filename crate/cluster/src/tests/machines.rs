@@ -224,7 +224,7 @@ fn a_late_bug_is_traced_to_its_entry_and_a_long_state_keeps_the_difference() {
     let finding = driver.machine_finding().unwrap();
     assert!(finding.detail.ends_with("(`Add(277)`), a replica lacks `277: 0` in `items`."), "{finding}");
 
-    let table = driver.machine_record().unwrap().table(20);
+    let table = driver.machine_record().unwrap().table(20, None);
     let row = table.rows.iter().find(|row| Some(row.index) == finding.index).unwrap();
     let state = row.state.as_ref().unwrap();
     assert!(state.contains("… 269 more, 277: 0}") && state.chars().count() <= 200, "{state}");

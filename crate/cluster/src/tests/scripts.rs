@@ -184,7 +184,8 @@ fn wait_for_names_its_expression_with_each_replicas_state_and_refuses_a_number()
             "`S1.term = 9` is still false after 10000 ms\n\
              S1: leader, term 1, lastIndex 1, commitIndex 1\n\
              S2: paused, follower, term 1, lastIndex 1, commitIndex 1\n\
-             S3: down, with term 1 and lastIndex 1 on its disk"
+             S3: down, with term 1 and lastIndex 1 on its disk\n\
+             For another limit, use `wait_for_within_ms`."
         );
 
         let before = cluster.now_ms();

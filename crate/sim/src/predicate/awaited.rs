@@ -2,7 +2,7 @@
 //! expressions and fail with the same words.
 
 use crate::json::BadInput;
-use crate::raft::Micros;
+use crate::raft::{Micros, Node};
 use crate::scenario::ClusterSize;
 use crate::sim::{Cluster, Replica};
 
@@ -41,6 +41,20 @@ impl Awaited {
 pub fn replica_states(cluster: &Cluster) -> String {
     let lines: Vec<String> = cluster.replicas().iter().map(state_of).collect();
     lines.join("\n")
+}
+
+/// Like [`replica_states`], but `None` if one replica leads, and all others run and follow it.
+#[must_use]
+pub fn replica_states_in_trouble(cluster: &Cluster) -> Option<String> {
+    let is_healthy = |leader: &Node, replica: &Replica| {
+        let follows = |node: &Node| {
+            node.is_outside() || (node.term(), node.leader()) == (leader.term(), Some(leader.id()))
+        };
+        !replica.is_paused() && replica.node().is_some_and(follows)
+    };
+
+    let are_all_healthy = |leader| cluster.replicas().iter().all(|replica| is_healthy(leader, replica));
+    (!cluster.newest_leader().is_some_and(are_all_healthy)).then(|| replica_states(cluster))
 }
 
 fn state_of(replica: &Replica) -> String {

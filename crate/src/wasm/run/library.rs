@@ -50,6 +50,12 @@ impl Simulation {
     pub fn replica_states(&self) -> String {
         awaited::replica_states(&self.moment.cluster)
     }
+
+    /// The same, unless one replica leads and all others follow it.
+    #[must_use]
+    pub fn replica_states_in_trouble(&self) -> Option<String> {
+        awaited::replica_states_in_trouble(&self.moment.cluster)
+    }
 }
 
 /// The expression of one call of `waitFor`: see [`awaited::Awaited`].

@@ -155,7 +155,8 @@ export type EventView = Omit<CoreEvent, 'kind'> & { kind: EventKind };
 export type EntryView = CoreEntry;
 
 /** An entry in full. The page says "cas" where a trace says "compare-and-set". */
-export const entryText = ({ text, short }: EntryView): string => (short?.startsWith('cas ') ? short : text);
+export const entryText = ({ text, short }: EntryView): string =>
+  short !== undefined && /^cas |^delete .* if /.test(short) ? short : text;
 
 /** Everything that the page draws of one moment. */
 export interface Frame {
@@ -270,6 +271,8 @@ export type PastOperation = HistoryOperation & {
   rejection?: Pick<AnswerView, 'outcome' | 'result'>;
   /** A link's program stopped waiting for it. Only the page knows that. */
   hasTimedOut?: boolean;
+  /** It shows the cause of a link's failure, so its label is always drawn. */
+  standsOut?: boolean;
   /** What a fault did to it, such as "lost", and when its program stopped waiting. */
   fault?: { text: string; ended: number | undefined };
 };

@@ -33,6 +33,10 @@ const HABITS: [pattern: RegExp, hint: string][] = [
     /^cas (?:\S+ not set\b|\S+=.* if )/i,
     'Give the key, the old value ("" if not set) and the new one: cas lock "" me',
   ],
+  [
+    /^delete \S+ if (?:not set|it is )/i,
+    'To delete a key only if it has a value, use cas with "" as the new one: cas lock me ""',
+  ],
 ];
 
 /** What to type instead, if the command has such a habit outside its quotes. */

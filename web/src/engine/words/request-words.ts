@@ -16,10 +16,11 @@ interface Cas {
   expected?: string | null | undefined;
 }
 
-/** "cas lock=me if not set", "cas x=2 if it is 1". */
+/** "cas lock=me if not set", "cas x=2 if it is 1", "delete lock if it is me". */
 export function casText({ key, value, expected }: Cas, shorten: Shorten): string {
   const condition = expected ? `it is ${labelOf(expected, shorten)}` : NOT_SET;
-  return `cas ${labelOf(key, shorten)}=${value ? labelOf(value, shorten) : '""'} if ${condition}`;
+  const name = labelOf(key, shorten);
+  return value ? `cas ${name}=${labelOf(value, shorten)} if ${condition}` : `delete ${name} if ${condition}`;
 }
 
 /** "failed: lock was already set". */

@@ -84,6 +84,7 @@ test.each([
   ['put color blue to S1', /to S1: /],
   ['cas lock not set→me', /"" if not set/],
   ['cas lock=me if not set', /"" if not set/],
+  ['delete lock if it is me', /cas lock me ""/],
   ['C2:', /^Start with put, get/],
   ['put "" 1', /^Name a key/],
   ['put x ""', /^Add a value/],

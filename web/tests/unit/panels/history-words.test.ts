@@ -39,7 +39,7 @@ describe('an operation in words', () => {
 
   test.each([
     [null, 'me', 'cas x=me if not set', 'failed: x was already set'],
-    ['me', '', 'cas x="" if it is me', 'failed: x was not "me"'],
+    ['me', '', 'delete x if it is me', 'failed: x was not "me"'],
     ['not set', ' a', 'cas x=" a" if it is "not set"', 'failed: x was not "not set"'],
   ])('spells a cas from %s as the core does, also in a playback', (expected, value, request, failure) => {
     const cas = { op: 'compare_and_set', key: 'x', expected, value } as const;

@@ -95,7 +95,7 @@ async function playStory(page: GuidedPage, seed: number): Promise<void> {
 
 function wordsOf({ op, key, value, expected }: HistoryOperation): string {
   if (op === 'compare_and_set')
-    return `cas ${key}=${value || '""'} if ${expected ? `it is ${expected}` : 'not set'}`;
+    return `${value ? `cas ${key}=${value}` : `delete ${key}`} if ${expected ? `it is ${expected}` : 'not set'}`;
   return op === 'put' ? `put ${key}=${value}` : `${op} ${key}`;
 }
 
@@ -160,7 +160,7 @@ function misplacesRequest({ text, frame }: Picture, truths: Truth[], deliveries:
   const request = knownTo(client!, frame, truths).find((one) => one.op === op && one.result === 'waiting');
   if (!request) return true;
 
-  const traced = op!.replace(/^cas (\w+).*/, 'compare-and-set $1');
+  const traced = op!.replace(/^(?:cas|delete) (\w+).* if .*/, 'compare-and-set $1');
   const hasArrived = deliveries
     .filter(
       ({ from, to, sent, at }) =>

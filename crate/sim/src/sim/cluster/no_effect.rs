@@ -1,7 +1,7 @@
 //! Says why an action had no effect. A test must not pass because its fault never happened, so `Cluster` asks this after
 //! each action, in Rust and in JavaScript.
 
-use crate::raft::{Event, NodeId, Role};
+use crate::raft::{Event, LogIndex, NodeId, Role};
 use crate::scenario::{Action, ClusterAction, Cs3700Event, FaultKind, HostFault, OperatorRequest};
 use crate::sim::replica::Replica;
 use crate::trace::narrate::describe;
@@ -47,10 +47,20 @@ impl Cluster {
             Action::Restart(id) if records.is_empty() => {
                 Some(format!("{id} is up, and the action `restart` only starts a crashed replica"))
             }
+            Action::Restart(id) if self.is_down(id) => {
+                let damage = self.replicas[id.index()].damage()?.text();
+                Some(format!(
+                    "{id} refuses to start: {damage}. To replace its disk, remove it from the members, use the action \
+                     `rejoin`, and add it again"
+                ))
+            }
             Action::TimeOut(id) => self.why_no_election(id, records),
             Action::Compact(id) if !has(|kind| matches!(kind, RecordKind::Node(Event::Compacted { .. }))) => {
-                let reason = self.why_not_running(id);
-                Some(reason.unwrap_or_else(|| format!("{id} has applied no entry that it could compact")))
+                // A replica that has just taken a snapshot by itself has the state that the action asks for.
+                let has_snapshot = self.replicas[id.index()].log().snapshot_index() > LogIndex::ZERO;
+                let has_no_entry =
+                    (!has_snapshot).then(|| format!("{id} has applied no entry that it could compact"));
+                self.why_not_running(id).or(has_no_entry)
             }
             Action::Transfer(id) | Action::Ask { request: OperatorRequest::Transfer(id), .. } => {
                 self.why_not_running(id).map(|reason| format!("{reason}, so it cannot take over"))

@@ -1,145 +1,18 @@
-//! Injects the faults of one run. All that touches the cluster is an action, so a link replays it.
+//! Starts and ends the faults of one run. All that touches the cluster is an action, so a link replays it.
 
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
-use std::panic::Location;
-
-use playground_raft::kv::{Digest, Op};
 use playground_raft::raft::{Micros, NodeId};
 use playground_sim::scenario::{
     Action, ClientId, ClusterAction, FaultKind, FaultTarget, GiveUpReason, Handling, ProgramEvent, RoleFault,
 };
 use playground_sim::sim::{Body, ClientOperation, MessageId, Reply};
 
+use crate::driver::Driver;
 use crate::executor::TaskId;
-use crate::faults::{self, Choice, Hit, Kind, LONG_MS, Place, Placed, RECOVERY_MS, Sent, Source};
+use crate::faults::{Hit, Kind, Placed, RECOVERY_MS};
 
-use super::long_fault::LongFault;
-use super::{Driver, TIMEOUT_MS};
-
-/// How soon a request fails if its client is cut off, or if it will arrive late.
-const ERROR_MS: u64 = 100;
-
-/// How many milliseconds a test waits for its tasks, or for a condition.
-#[derive(Clone, Copy)]
-pub(crate) enum Limit {
-    Default(u64),
-    /// The test has named this limit, so it is a part of what the test checks.
-    Chosen(u64),
-}
-
-/// A fault that waits for the right message of its request.
-#[derive(Clone, Copy)]
-struct Planned {
-    fault: Placed,
-    client: ClientId,
-    /// The request's place in the clients' history.
-    request: usize,
-    /// A request that is lost because its client is cut off is no fault of its own.
-    is_part_of_cut: bool,
-}
-
-/// What ends a fault.
-#[derive(Clone, Copy)]
-enum Ending {
-    FailRequest(usize),
-    Resume { client: ClientId },
-    Restart(TaskId),
-}
-
-#[derive(Default)]
-pub(crate) struct Faults {
-    /// `None` in a test without faults.
-    choice: RefCell<Option<Choice>>,
-    is_stopped: Cell<bool>,
-    /// The requests that could have got a fault.
-    pub(crate) sent: RefCell<Vec<Sent>>,
-    /// How many requests have come from each source.
-    rounds: RefCell<BTreeMap<Source, u64>>,
-    planned: RefCell<Vec<Planned>>,
-    /// Sorted by time.
-    endings: RefCell<Vec<(Micros, Ending)>>,
-    pub(super) cut_until: RefCell<BTreeMap<ClientId, Micros>>,
-    replica_hit_until: Cell<Micros>,
-    pub(super) over_at: Cell<Micros>,
-    /// When `stop_faults` returned.
-    pub(crate) stopped_at: Cell<Option<Micros>>,
-    pub(crate) hits: RefCell<Vec<Hit>>,
-    pub(super) long: Cell<LongFault>,
-}
-
-impl Faults {
-    pub(crate) fn start(&self, choice: Choice) {
-        self.choice.replace(Some(choice));
-    }
-
-    pub(crate) fn are_on(&self) -> bool {
-        self.choice.borrow().is_some()
-    }
-
-    pub(crate) fn next_ending(&self) -> Micros {
-        self.endings.borrow().first().map_or(Micros::NEVER, |&(at, _)| at)
-    }
-
-    /// When the request was sent at which the first fault started.
-    pub(crate) fn first_at(&self) -> Option<Micros> {
-        self.hits.borrow().iter().map(|hit| hit.asked).min()
-    }
-
-    /// The faults that have started, or are about to.
-    fn count(&self) -> usize {
-        let planned = self.planned.borrow().iter().filter(|planned| !planned.is_part_of_cut).count();
-        self.hits.borrow().len() + planned
-    }
-
-    fn next_place(&self, source: Source) -> Place {
-        let mut rounds = self.rounds.borrow_mut();
-        let round = rounds.entry(source).or_default();
-        *round += 1;
-        Place { source, round: *round }
-    }
-}
+use super::{Cut, ERROR_MS, Ending, Planned};
 
 impl Driver {
-    /// The seed and the faults of a run that has failed. `None` in a test without `faults`.
-    pub(crate) fn fault_sentence(&self) -> Option<String> {
-        self.faults.are_on().then(|| faults::sentence(self.scenario.seed, &self.fault_texts()))
-    }
-
-    /// The words for each fault that has started.
-    pub(crate) fn fault_texts(&self) -> Vec<String> {
-        let failed = self.failed_calls.requests();
-        self.faults.hits.borrow().iter().map(|hit| hit.text(failed.contains(&hit.request))).collect()
-    }
-
-    /// The running task has sent a request.
-    pub(crate) fn choose_fault(&self, request: usize, line: &'static Location<'static>, timeout_ms: u64) {
-        let faults = &self.faults;
-        let Some(task) = self.executor.current() else { return };
-        self.executor.add_request(task, request, line);
-        let Some(choice) = &*faults.choice.borrow() else { return };
-
-        let place = faults.next_place(Source { task, line, key_hash: self.key_hash(request) });
-        let client = self.executor.name(task).client;
-        let is_cut_off = faults.cut_until.borrow().get(&client).is_some_and(|&until| self.now() < until);
-
-        let fault = if is_cut_off {
-            Some(Placed { place, kind: Kind::LoseRequest, ms: ERROR_MS })
-        } else if faults.is_stopped.get() {
-            None
-        } else {
-            let is_write = self.operation(request, |operation| operation.op.is_write());
-            let may_die = self.executor.can_restart(task);
-            let sent = Sent { place, is_write, may_die, is_patient: timeout_ms > TIMEOUT_MS };
-
-            faults.sent.borrow_mut().push(sent);
-            choice.fault_for(sent, faults.count())
-        };
-
-        let planned = fault.map(|fault| Planned { fault, client, request, is_part_of_cut: is_cut_off });
-        faults.planned.borrow_mut().extend(planned);
-    }
-
     /// Starts and ends the faults whose moment has come. This runs between events, while no task does.
     pub(crate) fn advance_faults(&self) {
         let faults = &self.faults;
@@ -156,15 +29,6 @@ impl Driver {
 
         while faults.next_ending() <= self.now() {
             let (_, ending) = faults.endings.borrow_mut().remove(0);
-            self.end_fault(ending);
-        }
-    }
-
-    pub(super) fn end_pauses_and_deaths(&self) {
-        let is_of_task = |(_, ending): &mut (Micros, Ending)| !matches!(ending, Ending::FailRequest(_));
-        let endings: Vec<_> = self.faults.endings.borrow_mut().extract_if(.., is_of_task).collect();
-
-        for (_, ending) in endings {
             self.end_fault(ending);
         }
     }
@@ -187,6 +51,12 @@ impl Driver {
             _ => self.request_in_flight(request)?,
         };
 
+        let counts_from = match kind {
+            Kind::Late => self.arrival_of(message)?.after(Micros::from_millis(ERROR_MS)),
+            Kind::Slow => self.arrival_of(message)?,
+            _ => self.now(),
+        };
+
         let mut replica = None;
         let mut error_ms = 0;
         match kind {
@@ -203,12 +73,15 @@ impl Driver {
                 self.end_after(ms, Ending::Resume { client });
             }
             Kind::CutOff => {
-                self.lose(message, request, GiveUpReason::Lost, ERROR_MS)?;
+                let cut = Cut { since: self.now(), until: self.after(ms) };
+                self.lose(message, request, GiveUpReason::Lost, cut.error_ms(self.now()))?;
                 self.note_program(client, ProgramEvent::IsCutOff, Some(ms));
-                self.faults.cut_until.borrow_mut().insert(client, self.after(ms));
+                self.faults.cuts.borrow_mut().insert(client, cut);
             }
             Kind::DieBefore => self.kill(message, planned, GiveUpReason::NotSent)?,
             Kind::DieAfter => self.kill(message, planned, GiveUpReason::AnswerLost)?,
+            // The test has taken over the replicas.
+            _ if self.faults.test_actions.get() > 0 => return Some(()),
             // Two of these at once could leave no majority for too long.
             _ if self.now() < self.faults.replica_hit_until.get() => return Some(()),
             Kind::CrashLeader | Kind::IsolateLeader | Kind::IsolateFollower => {
@@ -221,13 +94,9 @@ impl Driver {
         self.faults.over_at.set(self.faults.over_at.get().max(over_at));
 
         if !is_part_of_cut {
-            if matches!(*self.faults.choice.borrow(), Some(Choice::WhileOthersRun(_))) {
-                let (since, until) = (self.now(), self.after(ms));
-                self.faults.long.set(LongFault::Running { kind, client, request, message, since, until });
-            }
-
             let (op, asked) = self.operation(request, |operation| (operation.op.clone(), operation.asked));
-            self.faults.hits.borrow_mut().push(Hit { fault, client, request, op, asked, replica, error_ms });
+            let hit = Hit { fault, client, request, op, asked, counts_from, replica, error_ms };
+            self.faults.hits.borrow_mut().push(hit);
         }
         Some(())
     }
@@ -264,8 +133,7 @@ impl Driver {
         }
 
         // Nor does it die before a request if it has already sent a later one.
-        if reason == GiveUpReason::NotSent && self.executor.requests_of(task).last() != Some(&planned.request)
-        {
+        if reason == GiveUpReason::NotSent && self.executor.newest_request(task) != Some(planned.request) {
             return None;
         }
 
@@ -318,69 +186,6 @@ impl Driver {
         self.note_program(self.executor.name(task).client, ProgramEvent::Dies, for_ms);
     }
 
-    #[track_caller]
-    pub(crate) fn stop_faults(&self) {
-        self.faults.is_stopped.set(true);
-        self.wait_until_faults_are_over();
-        self.faults.stopped_at.set(Some(self.now()));
-    }
-
-    /// Also waits for the answers to the tasks' open requests, which a fault or a timeout may have left behind.
-    #[track_caller]
-    pub(crate) fn wait_until_faults_are_over(&self) {
-        let faults = &self.faults;
-        if !faults.are_on() {
-            return;
-        }
-
-        faults.planned.borrow_mut().retain(|planned| planned.is_part_of_cut);
-        while self.now() < faults.over_at.get() {
-            self.wait(faults.over_at.get(), || self.end_long_fault_if_alone().then_some(()));
-        }
-
-        let mut open = self.executor.all_requests();
-        self.wait(self.after(TIMEOUT_MS), || {
-            // A request for one replica is sent only once, so it may never get an answer.
-            open.retain(|&request| self.operation(request, |one| one.is_open() && one.asks_again()));
-            open.is_empty().then_some(())
-        });
-    }
-
-    /// Like [`wait`](Self::wait), but the limit starts again when a fault ends. An error has the limit in ms.
-    #[track_caller]
-    pub(crate) fn wait_past_faults<T>(
-        &self,
-        limit: Limit,
-        mut find: impl FnMut() -> Option<T>,
-    ) -> Result<T, u64> {
-        let start = self.now();
-        loop {
-            let ms = self.ms_of(limit);
-            let deadline = || {
-                let from = start.max(self.faults.over_at.get());
-                Micros(from.0.saturating_add(self.ms_of(limit).saturating_mul(1000).max(1)))
-            };
-
-            let until = deadline();
-            if let Some(found) = self.wait(until, &mut find) {
-                return Ok(found);
-            }
-            if deadline() <= until {
-                return Err(ms);
-            }
-        }
-    }
-
-    fn ms_of(&self, limit: Limit) -> u64 {
-        match limit {
-            // A correct program may have to wait until a lease ends, and each fault can leave another one behind.
-            Limit::Default(ms) if self.faults.are_on() => {
-                ms + LONG_MS * (1 + self.faults.hits.borrow().len() as u64)
-            }
-            Limit::Default(ms) | Limit::Chosen(ms) => ms,
-        }
-    }
-
     fn drop_message(&self, message: MessageId) -> Option<()> {
         self.inject(Action::Message(message, Handling::Drop))
     }
@@ -395,7 +200,7 @@ impl Driver {
     }
 
     /// `None` if it is too late, for example because the message arrives in this very microsecond.
-    pub(super) fn inject(&self, action: Action) -> Option<()> {
+    fn inject(&self, action: Action) -> Option<()> {
         if self.is_over() {
             return None;
         }
@@ -408,8 +213,10 @@ impl Driver {
         endings.insert(position, (at, ending));
     }
 
-    pub(crate) fn operation<T>(&self, request: usize, read: impl FnOnce(&ClientOperation) -> T) -> T {
-        read(self.cluster().clients().history().get(request).expect("the request was sent"))
+    fn arrival_of(&self, message: MessageId) -> Option<Micros> {
+        let cluster = self.cluster();
+        let transport = cluster.transport();
+        Some(transport.envelope(transport.slot_of(message)?)?.arrives)
     }
 
     /// After a retry, an earlier copy may still take effect, so losing this one would not lose the request.
@@ -435,16 +242,5 @@ impl Driver {
             .in_flight()
             .find(|envelope| is_success(&envelope.body))
             .map(|envelope| envelope.id)
-    }
-
-    fn key_hash(&self, request: usize) -> u64 {
-        let op = self.operation(request, |operation| operation.op.clone());
-        if let (&Op::Call { id, .. }, Some(machines)) = (&*op, self.any_machines()) {
-            return machines.source_hash(id);
-        }
-
-        let mut digest = Digest::default();
-        digest.mix_bytes(op.key().map_or(&[], |key| key.as_bytes()));
-        digest.number()
     }
 }
