@@ -74,3 +74,20 @@ test('a machine’s texts are only text, and a damaged record leaves the panic',
   await reads(he, /^The test panicked at tests\/bank.rs/);
   await expect.poll(() => table(he).innerText()).toContain('not the test’s own link');
 });
+
+test('a fault has a row below the call that it has hit, and a command keeps its backticks', async ({
+  visit,
+}) => {
+  const at = await changedLink('machine-old-state', (run) => {
+    const machine = run.machine as { finding: object };
+    const finding = { ...machine.finding, detail: 'at `` Say("a`b`c") ``, it fails.' };
+    return {
+      ...run,
+      machine: { ...machine, finding, faults: [{ index: 2, text: "C1's `Deposit` is <b>slow</b>" }] },
+    };
+  });
+
+  const she = await visit({ at, panels: '' });
+  await reads(she, /: at Say\("a`b`c"\), it fails\./);
+  await expect.poll(() => cells(she, '.its-fault:nth-child(2)')).toEqual(["C1's “Deposit” is <b>slow</b>"]);
+});

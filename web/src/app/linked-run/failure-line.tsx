@@ -11,6 +11,7 @@ import { guard } from '../../state/run/limits';
 import { linkFailure, linkMachine } from '../../state/run/linked-run';
 import { frame, playing } from '../../state/run/run';
 import { question } from '../../state/run/selection';
+import { splitAtCode } from '../../ui/code-spans';
 import css from './failure-line.css?inline';
 import {
   failureWords,
@@ -91,7 +92,7 @@ export function FailureLine({ children }: { children: ComponentChildren }) {
 function spokenOf({ headline, asides }: FailureWords): string {
   const first = headline ? [headline.bold, headline.rest] : [line.value && textOf(line.value)];
   const text = [...first, ...asides.map((aside) => aside.text)].filter(Boolean).join(' ');
-  return headline?.hasCode ? text.replaceAll('`', '') : text;
+  return headline?.hasCode ? splitAtCode(text).join('') : text;
 }
 
 type HeadlineProps = NonNullable<FailureWords['headline']> & { children: ComponentChildren };
@@ -112,7 +113,7 @@ function Headline({ bold, rest, why, hasCode, children }: HeadlineProps) {
 }
 
 const withCode = (sentence: string): ComponentChildren =>
-  sentence.split('`').map((part, nth) =>
+  splitAtCode(sentence).map((part, nth) =>
     nth % 2 === 0 ? (
       part
     ) : (

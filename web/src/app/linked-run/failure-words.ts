@@ -8,6 +8,7 @@ import { reasonOf, textOf, type Sentence } from '../../stage/steps/sentence';
 import { logOptions } from '../../stage/view/shown-facts';
 import type { LinkFailure } from '../../state/run/linked-run';
 import type { question } from '../../state/run/selection';
+import { withQuotedCode } from '../../ui/code-spans';
 import { count } from '../../ui/format';
 
 /** What the button "Why?" asks. */
@@ -49,7 +50,7 @@ export function failureWords(failure: LinkFailure, frame: Frame): FailureWords {
 /** The test's own state machine has failed. */
 export function machineWords(finding: MachineFinding, { panic, faults }: LinkFailure): FailureWords {
   const asides: Aside[] = [];
-  if (faults?.firstAt !== undefined) asides.push({ text: withQuotes(faults.sentence) });
+  if (faults?.firstAt !== undefined) asides.push({ text: withQuotedCode(faults.sentence) });
 
   // A mismatch is the panic's whole message.
   const hasPanicked = finding.answer === undefined && finding.state === undefined;
@@ -64,9 +65,6 @@ export function machineWords(finding: MachineFinding, { panic, faults }: LinkFai
   const headline = { bold: `${finding.title}:`, rest: finding.detail, hasCode: true };
   return { headline, asides };
 }
-
-/** A sentence for a terminal has its code between backticks. */
-const withQuotes = (sentence: string): string => sentence.replaceAll(/`([^`]*)`/g, '“$1”');
 
 /** A wait such as `leader` has no story of its own, but the frame may show what is wrong with the cluster. */
 function waitWords(failure: LinkFailure, frame: Frame): FailureWords {
@@ -123,7 +121,7 @@ const whyOfSummary = (summary: Sentence): Why => summary.question ?? { about: 'l
 
 /** The sentence is written for a terminal. Its part before the first colon has the seed and the number of faults. */
 function faultsHeadline(sentence: string): { bold: string; rest: string } {
-  const text = withQuotes(sentence).replaceAll(' -> ', ' → ');
+  const text = withQuotedCode(sentence).replaceAll(' -> ', ' → ');
   const end = text.indexOf(': ');
   return end < 0 ? { bold: text, rest: '' } : { bold: text.slice(0, end + 1), rest: text.slice(end + 2) };
 }

@@ -25,12 +25,21 @@ export interface MachineFinding {
   state: string | undefined;
 }
 
+/** A fault that the test needs in order to fail. */
+export interface MachineFault {
+  /** The entry of the call that it has hit, or else the last entry before that call. 0 if there is none. */
+  index: number;
+  /** Its code stands between backticks. */
+  text: string;
+}
+
 export interface MachineRecord {
   entries: MachineEntry[];
   /** How many commands the link leaves out. */
   before: number;
   after: number;
   finding: MachineFinding | undefined;
+  faults: MachineFault[];
 }
 
 /** Whether a machine has answered with the `Err` of a `Result`. */

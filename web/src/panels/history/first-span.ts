@@ -1,8 +1,8 @@
 /** The span with which a failed test's history opens: at its first fault, or else on its last writes. */
-import type { PastOperation } from '../../engine/protocol/protocol';
 import { widthForLabel, type Drawn } from './marks';
 import { endOf } from './rows';
 import { within, type Span } from './span';
+import { isWrite, type Takeover } from './takeover';
 
 /** Shares of the span. It goes on a little after the last request, but leaves out a long time without requests. */
 const MARGIN = 0.02;
@@ -13,8 +13,6 @@ const BEFORE_FAULT = 0.25;
 
 /** In µs. A shorter bar, such as that of a request which was never sent, would zoom in too far. */
 const MIN_DURATION = 20_000;
-
-const isWrite = ({ op, outcome }: PastOperation): boolean => op !== 'get' && outcome !== 'fail';
 
 /** When a test without `faults()` first crashed a task. At its end, a test only stops tasks that never return. */
 export function firstCrash({ programBands, operations }: Drawn): number | undefined {
@@ -46,6 +44,12 @@ export function spanAtFault(
     length = Math.min(length, (duration * width) / (widthForLabel(operation, rows.size) + 1));
   }
   return length < wholeLength ? spanOf(length) : null;
+}
+
+/** The whole fault, with a little of what comes before and after it. */
+export function spanOfTakeover({ span: { from, to } }: Takeover, limits: Span): Span {
+  const margin = MAX_IDLE * (to - from);
+  return within({ from: from - margin, to: to + margin }, limits);
 }
 
 /** The longest span at the last writes in which every label fits. Null if they all fit into the whole history. */

@@ -9,29 +9,35 @@ import { replicas } from '../../state/run/paced-frame';
 import { hovered, type Hover } from '../../state/run/selection';
 import { bandsOf, programBandsOf, sharedBandsOf } from './bands';
 import { largestSize, SMALLEST } from './bar-size';
-import { firstCrash, spanAtEnd, spanAtFault } from './first-span';
+import { firstCrash, spanAtEnd, spanAtFault, spanOfTakeover } from './first-span';
 import { drawnOf, withLabelLines, type Bar, type Drawn } from './marks';
 import { heightAt, rowsOf } from './rows';
 import { isShort, shortSize } from './size';
+import { takeoverAfter, withTakeover } from './takeover';
 import { withTimeouts } from './timeouts';
 import { panned, showing, whole, zoomed, type Span } from './span';
 
 /** The length of an empty history, in µs. */
 const MIN_LENGTH_US = 1000;
 
+const operations = computed(() => withTimeouts(past.value?.operations ?? [], linkTimeouts.value));
+
+/** A short history has room for all labels. */
+const takeover = computed(() => {
+  const [now, failure] = [past.value, linkFailure.value];
+  const at = failure?.faults?.firstAt;
+  if (!now || at === undefined || now.at !== failure?.now || isShort.value) return null;
+
+  return takeoverAfter(at, operations.value, programBandsOf(now.faults));
+});
+
 const atSmallestSize = computed<Drawn | null>(() => {
   const now = past.value;
   if (!now) return null;
 
   const bands = isShort.value ? sharedBandsOf(now.faults) : bandsOf(now.faults);
-  const operations = withTimeouts(now.operations, linkTimeouts.value);
-  return drawnOf(
-    operations,
-    rowsOf(operations, isShort.value),
-    bands,
-    now.report,
-    programBandsOf(now.faults),
-  );
+  const marked = withTakeover(operations.value, takeover.value);
+  return drawnOf(marked, rowsOf(marked, isShort.value), bands, now.report, programBandsOf(now.faults));
 });
 
 /** The room for the rows, in pixels. Null until it is known. */
@@ -66,6 +72,8 @@ const afterPanic = computed<Span | null>(() => {
 
   // The requests that fit no order can be anywhere.
   if (recorded.value.misplaced.size > 0) return null;
+
+  if (takeover.value) return spanOfTakeover(takeover.value, limits.value);
 
   const faultAt = failure.faults?.firstAt ?? firstCrash(recorded.value);
   if (faultAt !== undefined) return spanAtFault(recorded.value, faultAt, limits.value, barsWidth.value);

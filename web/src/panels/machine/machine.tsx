@@ -2,9 +2,15 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import type { MachineEntry, MachineFinding, MachineRecord } from '../../engine/protocol/machine';
+import type {
+  MachineEntry,
+  MachineFault,
+  MachineFinding,
+  MachineRecord,
+} from '../../engine/protocol/machine';
 import { linkMachine, machineRecord } from '../../state/run/linked-run';
 import { changedFrame } from '../../state/run/paced-frame';
+import { withQuotedCode } from '../../ui/code-spans';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
@@ -42,17 +48,14 @@ function Missing() {
 }
 
 function Table({ record }: { record: MachineRecord }) {
-  const { entries, before, after, finding } = record;
+  const { entries, before, after, finding, faults } = record;
   const box = useRef<HTMLDivElement>(null);
 
-  // The row that differs comes into view with the rows above it, or else the last entry does.
   useLayoutEffect(() => {
-    const row = box.current?.querySelector('.differs') ?? box.current?.querySelector('tbody > :last-child');
     const rows = box.current;
-    if (!rows || !row) return undefined;
+    if (!rows) return undefined;
 
-    const reveal = () =>
-      (rows.scrollTop += row.getBoundingClientRect().bottom - rows.getBoundingClientRect().bottom);
+    const reveal = () => scrollToCause(rows);
     reveal();
 
     // The rows wrap anew when a panel opens beside them.
@@ -67,19 +70,21 @@ function Table({ record }: { record: MachineRecord }) {
 
   if (entries.length === 0 && !finding) return <p class="empty">No command was committed.</p>;
 
-  const rows = entries.map((entry) => (
+  const rowsAfter = (index: number, entry?: MachineEntry) => [
+    finding?.index === index && <FindingRow key="finding" finding={finding} other={entry} />,
+    ...faults.map((fault, nth) => fault.index === index && <FaultRow key={`fault ${nth}`} fault={fault} />),
+  ];
+
+  const rows = entries.flatMap((entry) => [
     <EntryRow
       key={entry.index}
       entry={entry}
       other={entry.index === finding?.index ? finding : undefined}
       replicas={replicas[entry.index] ?? []}
       isLater={entry.index > newest}
-    />
-  ));
-  if (finding) {
-    const position = entries.findIndex(({ index }) => index === finding.index);
-    rows.splice(position + 1, 0, <FindingRow key="finding" finding={finding} other={entries[position]} />);
-  }
+    />,
+    ...rowsAfter(entry.index, entry),
+  ]);
 
   return (
     <div class="machine-rows" ref={box} tabIndex={0} role="group" aria-label="Entries">
@@ -95,12 +100,31 @@ function Table({ record }: { record: MachineRecord }) {
         </thead>
         <tbody>
           <LeftOut count={before} kind="earlier command" />
+          {entries[0]?.index !== 0 && rowsAfter(0)}
           {rows}
           <LeftOut count={after} kind="later command" />
         </tbody>
       </table>
     </div>
   );
+}
+
+/** Shows the row that differs with the rows above it, or else the last entry. A fault further up comes first. */
+function scrollToCause(rows: HTMLElement): void {
+  const failed = rows.querySelector('.differs') ?? rows.querySelector('tbody > :last-child');
+  if (!failed) return;
+
+  // The row that differs sticks to the lower edge, so only its neighbor's place tells where it belongs.
+  const neighborEnd = failed.previousElementSibling?.getBoundingClientRect().bottom;
+  const end =
+    neighborEnd === undefined ? failed.getBoundingClientRect().bottom : neighborEnd + failed.clientHeight + 1;
+  rows.scrollTop += end - rows.getBoundingClientRect().bottom;
+
+  // The entry above a fault's row is the call that it has hit.
+  const fault = rows.querySelector('.its-fault');
+  const start = (fault?.previousElementSibling ?? fault)?.getBoundingClientRect().top ?? Infinity;
+  const headingEnd = rows.getBoundingClientRect().top + (rows.querySelector('thead')?.clientHeight ?? 0);
+  if (start < headingEnd) rows.scrollTop += start - headingEnd;
 }
 
 interface EntryRowProps {
@@ -127,12 +151,21 @@ function FindingRow({ finding, other }: { finding: MachineFinding; other: Machin
   return (
     <tr class="differs">
       <th scope="row" aria-label="Failure">
-        <Icon name="fail" size={14} />
+        <Icon name="fail" size={14} /> {finding.index > 0 && finding.index}
       </th>
       <td class="its-command">{finding.label}</td>
       <Value name="its-answer" text={finding.answer} other={other?.answer} />
       <Value name="its-state" text={finding.state} other={other?.state} />
       <td class="its-replicas">{finding.replica ?? 'a spare copy'}</td>
+    </tr>
+  );
+}
+
+function FaultRow({ fault }: { fault: MachineFault }) {
+  return (
+    <tr class="its-fault">
+      <th scope="row">Fault</th>
+      <td colSpan={4}>{withQuotedCode(fault.text)}</td>
     </tr>
   );
 }

@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../../../src/engine/protocol/protocol';
 import { largestSize, SMALLEST, type BarSize } from '../../../src/panels/history/bar-size';
 import { barTexts } from '../../../src/panels/history/describe';
-import { spanAtEnd, spanAtFault } from '../../../src/panels/history/first-span';
+import { spanAtEnd, spanAtFault, spanOfTakeover } from '../../../src/panels/history/first-span';
 import { drawnOf, marksIn, type Drawn } from '../../../src/panels/history/marks';
 import { heightAt, rowsOf } from '../../../src/panels/history/rows';
 import { whole } from '../../../src/panels/history/span';
+import { takeoverAfter, withTakeover } from '../../../src/panels/history/takeover';
 
 const LARGE: BarSize = { scale: 1.3, lines: 2 };
 const WIDTH = 1200;
@@ -125,5 +126,29 @@ test('a history opens at its first fault, with the whole label of each request i
     for (const { text, operation } of bars) {
       expect(text.replace('\n', ' '), `seed ${seed}`).toBe(barTexts(operations[operation]!)[0]);
     }
+  }
+});
+
+test('after a long pause, a history opens on all of it, and labels the write of the client that takes over', () => {
+  const PAUSE = 15_000_000;
+
+  for (let seed = 1; seed <= 20; seed++) {
+    const all = requests(seed, 600);
+    const { client, invoked: at } = all[10]!;
+    const operations = all.filter(
+      (one) => one.client !== client || one.invoked <= at || one.invoked > at + PAUSE,
+    );
+
+    const band = { what: 'program', client, state: 'paused', at, until: at + PAUSE } as const;
+    const takeover = takeoverAfter(at, operations, [band])!;
+    const span = spanOfTakeover(takeover, whole(at + 2 * PAUSE));
+    expect([span.from <= at, span.to > at + PAUSE], `seed ${seed}`).toEqual([true, true]);
+
+    const write = operations.findIndex(
+      (one) => one.client !== client && one.invoked > at && one.op !== 'get' && one.outcome === 'ok',
+    );
+    const { bars } = marksIn(drawn(withTakeover(operations, takeover), SMALLEST), span, WIDTH);
+    const bar = bars.find(({ operation }) => operation === write);
+    expect(bar?.text, `seed ${seed}`).toBe(barTexts(operations[write]!)[0]);
   }
 });
