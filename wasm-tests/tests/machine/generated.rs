@@ -55,6 +55,7 @@ fn a_seed_gives_the_same_input_natively_and_in_web_assembly() {
     let mut inputs = BTreeMap::new();
 
     Cluster::builder().seeds(1..=3).test_with(strategy, |cluster, input| {
+        cluster.clients::<1>()[0].put("x", &input.1);
         inputs.insert(cluster.seed(), input);
     });
     let recorded = r#"{1: ([2, 8], "iq", false, 1), 2: ([], "t", false, 2), 3: ([1, 5], "f", true, 2)}"#;

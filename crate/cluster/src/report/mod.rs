@@ -80,7 +80,7 @@ pub(crate) fn print(text: &str) {
     wasm_bindgen_test::console_log!("{text}");
 }
 
-/// Like [`print`], but `cargo test` shows it even for a test that passes.
+/// Like [`print()`], but `cargo test` shows it even for a test that passes.
 pub(crate) fn print_uncaptured(text: &str) {
     #[cfg(not(target_arch = "wasm32"))]
     let _ = std::io::Write::write_all(&mut std::io::stderr(), format!("{text}\n").as_bytes());

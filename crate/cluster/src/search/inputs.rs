@@ -42,12 +42,13 @@ impl Search<'_> {
         let mut best = self.shrink_input(first);
         let mut shrunk = 1;
 
-        for seed in self.seeds[self.seeds_tried..].to_vec() {
+        for nth in self.seeds_tried..self.seeds.len() {
             if shrunk == MAX_INPUTS || self.runner.work >= end {
                 break;
             }
-            let Some(other) =
-                self.failure_at_random(seed, ClusterKind::StandIn).filter(|other| other.is_like(&best))
+            let Some(other) = self
+                .failure_at_random(self.seeds[nth], ClusterKind::StandIn)
+                .filter(|other| other.is_like(&best))
             else {
                 continue;
             };

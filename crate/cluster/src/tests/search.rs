@@ -75,10 +75,10 @@ fn of_equal_polls_only_the_first_two_and_the_last_get_faults_even_if_they_carry_
     let polls = [
         rounds_hit(store(), async |client, _| _ = client.get("x").await),
         rounds_hit(store(), async |client, _| {
-            _ = client.put("x", &format!("C1 {}", client.now_ms() + 9e3)).await
+            _ = client.put("x", &format!("C1 {}", client.now_ms() + 9e3)).await;
         }),
         rounds_hit(store(), async |client, nth| {
-            _ = client.compare_and_set("x", Some("0"), Some(&nth.to_string())).await
+            _ = client.compare_and_set("x", Some("0"), Some(&nth.to_string())).await;
         }),
         rounds_hit(machine(), async |client, _| _ = client.call((0, client.now_ms() as u64)).await),
     ];

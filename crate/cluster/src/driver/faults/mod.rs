@@ -5,6 +5,7 @@
 
 mod inject;
 mod polls;
+mod requests;
 mod steps;
 mod waiting;
 
