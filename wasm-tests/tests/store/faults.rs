@@ -211,7 +211,7 @@ fn the_search_tries_the_same_runs_natively_and_in_web_assembly() {
     });
 
     let sum = hashes.iter().copied().fold(0, u64::wrapping_add);
-    assert_eq!((hashes.len(), sum), (395, 5_732_915_482_553_939_657));
+    assert_eq!((hashes.len(), sum), (355, 16_189_904_672_848_257_997));
 }
 
 #[test]

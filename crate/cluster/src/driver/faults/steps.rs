@@ -79,7 +79,7 @@ impl Driver {
             let mut counted = Vec::new();
             for equal in requests.chunk_by(|one, next| polls.are_equal(one, next)) {
                 equal.iter().for_each(|request| first_equal[request.index] = equal[0].index);
-                counted.extend(first_two_and_last(equal));
+                counted.extend(self.counted_rounds(equal, |request| request.asked));
             }
 
             for (nth, Request { client, op, sent, at, timed_out_at, .. }) in counted.iter().enumerate() {
@@ -145,7 +145,8 @@ impl Driver {
 
         for sleeps in lines.values() {
             let equal_sleeps = sleeps.chunk_by(|one, next| poll_before(one) == poll_before(next));
-            let counted: Vec<&Slept> = equal_sleeps.flat_map(first_two_and_last).collect();
+            let counted: Vec<&Slept> =
+                equal_sleeps.flat_map(|equal| self.counted_rounds(equal, |slept| slept.from)).collect();
 
             for (nth, slept) in counted.iter().enumerate() {
                 let depth = depth(nth, counted.len());
@@ -163,10 +164,26 @@ impl Driver {
         }
         steps
     }
-}
 
-fn first_two_and_last<T>(equal: &[T]) -> impl Iterator<Item = &T> {
-    equal.iter().take(2).chain(equal.iter().skip(2).last())
+    /// The first two and the last of these equal rounds.
+    fn counted_rounds<'a, T>(
+        &self,
+        equal: &'a [T],
+        start: fn(&T) -> Micros,
+    ) -> impl Iterator<Item = &'a T> + use<'a, T> {
+        let last = match equal {
+            // If only a fault's end has stopped a long loop, a longer fault gives more rounds. So this is not its last.
+            [_, _, .., _, before, last] => {
+                let round = start(last)..start(last).after(Micros(start(last).0 - start(before).0 + 1000));
+                let is_cut_short =
+                    self.faults.hits.borrow().last().is_some_and(|hit| round.contains(&hit.ends_at()));
+                (!is_cut_short).then_some(last)
+            }
+            [_, _, .., last] => Some(last),
+            _ => None,
+        };
+        equal.iter().take(2).chain(last)
+    }
 }
 
 fn depth(nth: usize, count: usize) -> usize {
