@@ -16,6 +16,12 @@ export function differs(path: string, text: string): boolean {
   return !hasSameLines(fs.readFileSync(path), text);
 }
 
+/** Whether the file's first lines are this text. */
+export function beginsWith(path: string, text: string): boolean {
+  const isFile = fs.statSync(path, { throwIfNoEntry: false })?.isFile() === true && !isDescriptor(path);
+  return isFile && linesOf(fs.readFileSync(path)).startsWith(linesOf(Buffer.from(text)));
+}
+
 /** Copies a file into the folder, with the number after the highest so far, as in `grades.1.csv`. Returns that path. */
 export function backUp(path: string, folder: string): string {
   const { name, ext } = parse(path);

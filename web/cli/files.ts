@@ -2,7 +2,7 @@ import { createReadStream, openAsBlob } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decoded, NoText, tooLarge } from '../src/files/decoded';
-import { backUp, differs } from './backups';
+import { backUp, beginsWith, differs } from './backups';
 import { harmless, plain, print, warn } from './output';
 import { replaceFile } from './replace-file';
 import { Failure } from './status';
@@ -84,6 +84,19 @@ export async function writeTable(name: string, text: string): Promise<void> {
   const backup = name === '-' ? undefined : backUpUnlessEqual(name, text, dirname(name));
   if (backup !== undefined) warn(plain(`The earlier ${name} differs, and is now in ${backup}`));
   await writeText(name, text);
+}
+
+/** Returns a function that writes a table after each of its rows. Only the table of an earlier command gets a backup. */
+export function growingTableWriter(name: string): (text: string, isLast: boolean) => Promise<void> {
+  let hasReplaced = false;
+
+  return async (text, isLast) => {
+    // So far, the earlier table has the same rows, and may not differ at all.
+    if (!hasReplaced && !isLast && beginsWith(name, harmless(text))) return;
+
+    await (hasReplaced ? writeText : writeTable)(name, text);
+    hasReplaced = true;
+  };
 }
 
 /** Returns the backup's path, if writing this text needs one. */

@@ -15,7 +15,7 @@ import { programFile } from '../../../src/share/shared-program';
 import { whole } from '../../../cli/arguments';
 import { refuseClass } from '../class-code';
 import { loadCore } from '../core';
-import { writeTable, writeText } from '../../../cli/files';
+import { growingTableWriter, writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
 import { checkIsNoInput } from '../../../cli/overwrite';
 import { askedFromHere } from '../show/last-failure';
@@ -116,8 +116,9 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
   if (hasRows && !json) await print(table.head);
   let status = OK;
   const inAllShards = shard !== undefined && { inAllShards: keys.length };
+  const writeRows = csvFile === undefined ? undefined : growingTableWriter(csvFile);
   // An empty shard has a table too.
-  if (csvFile !== undefined && folders.length === 0) await writeTable(csvFile, table.file);
+  if (folders.length === 0) await writeRows?.(table.file, true);
   for (const [nth, folder] of folders.entries()) {
     stage.prefix = folders.length > 1 ? `[${nth + 1}/${folders.length}] ` : '';
     const planned = plans.get(folder)!;
@@ -137,7 +138,7 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
     else await print(interrupt.aborted ? `${outcome.error}\n` : `${headingOf(outcome.result)}.\n`);
     if ('error' in outcome && !hasRows && (json || !interrupt.aborted)) warn(outcome.error);
     // After each row, so that a search that is stopped keeps its rows.
-    if (csvFile !== undefined) await writeTable(csvFile, table.file);
+    await writeRows?.(table.file, interrupt.aborted || nth === folders.length - 1);
     if (interrupt.aborted) {
       if (folders.length > 1) warn(stoppedAmong(nth, folders));
       return INTERRUPTED;

@@ -1,7 +1,7 @@
 /** What `search` and `grade --virtual` say about a program. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
@@ -189,6 +189,17 @@ test('text, table, CSV, JSON and the exit status give the same result', () => {
   expect(csv.stdout).toMatch(/^folder,result,.*\r\n张三\.js,does not compile,/s);
   expect(readFileSync(join(cwd, 'table.csv'), 'utf8')).toBe(`\ufeff${csv.stdout}`);
   expect([json.status, table.status, csv.status]).toEqual([2, 2, 2]);
+
+  // The table is written after each row, but only a table that a person has changed gets a backup.
+  const backupsAfterRerun = (): string[] => {
+    cli(`search --first --seeds 1 --csv-file table.csv --unsandboxed -- ${files}`);
+    return readdirSync(cwd).filter((name) => /^table\.\d/.test(name));
+  };
+  expect(backupsAfterRerun()).toEqual([]);
+
+  write('table.csv', `\ufeff${csv.stdout}her own line`);
+  expect(backupsAfterRerun()).toEqual(['table.1.csv']);
+  expect(readFileSync(join(cwd, 'table.1.csv'), 'utf8')).toContain('her own line');
 });
 
 test('the shards of a class merge to the table of one search, and a missing shard is noticed', () => {
