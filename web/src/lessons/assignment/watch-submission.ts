@@ -8,7 +8,7 @@ import { studentName } from '../../state/learner/student';
 import { codeOf, codeTaskOf, digestOfCode } from '../answers/code';
 import { ownerIn, type Owner } from '../answers/owner';
 import { compareSavedCode, noteSavedFile, savedContentOf, watchSavedFile } from '../answers/saved-files';
-import { answerIn } from '../answers/store';
+import { answerIn, type Answer } from '../answers/store';
 import { answerPrefix, type CodeTask } from '../answers/task';
 
 /** A step without code that has passed Check. Its answer is the editor's draft. */
@@ -22,7 +22,8 @@ const draftName = (id: string): string => `draft ${id}`;
 
 export function noteSubmission(owner: Owner, unchecked: readonly UncheckedStep[]): void {
   const drafts = unchecked.map((step) => [draftName(step.task.id), step.digest] as const);
-  noteSavedFile(owner, Object.fromEntries([...answersOf(owner), ...drafts]));
+  const answers = answersOf(owner).map(({ name, answer }) => [name, digestOf(answer)] as const);
+  noteSavedFile(owner, Object.fromEntries([...answers, ...drafts]));
 }
 
 function watchSubmission({ steps = [] }: Assignment, owner: Owner): void {
@@ -35,7 +36,7 @@ function watchSubmission({ steps = [] }: Assignment, owner: Owner): void {
       if (saved === null) return false;
       if (hasCodeChanged.value || studentName.value.trim() !== saved.name) return true;
 
-      return [...answersOf(owner)].some(([name, answer]) => answer !== (saved.digests[name] ?? null));
+      return hasNewAnswer(owner, saved.digests);
     },
 
     async compareCode() {
@@ -51,16 +52,30 @@ function watchSubmission({ steps = [] }: Assignment, owner: Owner): void {
   });
 }
 
-/** Only the digests of the answers' texts, because a record's other fields change without a new answer. */
-function answersOf(owner: Owner): Map<string, string | null> {
+/** The answer of each of the owner's records, with the end of the record's key. */
+function answersOf(owner: Owner): { name: string; answer: Answer | null }[] {
   const prefix = answerPrefix(owner);
-  const digestAt = (key: string): string | null => {
-    const answer = answerIn(objectIn(readWork(key))['answer']);
-    return answer && digest(answer.text);
-  };
-
   const keys = workKeys().filter((key) => key.startsWith(prefix));
-  return new Map(keys.map((key) => [key.slice(prefix.length), digestAt(key)]));
+  return keys.map((key) => ({
+    name: key.slice(prefix.length),
+    answer: answerIn(objectIn(readWork(key))['answer']),
+  }));
+}
+
+/** Only the text counts, because a record's other fields change without a new answer. */
+const digestOf = (answer: Answer | null): string | null => answer && digest(answer.text);
+
+function hasNewAnswer(owner: Owner, savedDigests: Record<string, unknown>): boolean {
+  const all = answersOf(owner);
+  const changed = all.filter(({ name, answer }) => digestOf(answer) !== (savedDigests[name] ?? null));
+  const saved = all.flatMap((one) => (changed.includes(one) ? [] : (one.answer ?? [])));
+
+  // After a teacher's edit, the page copies an answer to the new version, with its date. That is no change of hers.
+  const isCopyOf = (copy: Answer, { at, text }: Answer): boolean =>
+    at !== undefined && at === copy.at && objectIn(text)['exercise'] === objectIn(copy.text)['exercise'];
+  return changed.some(
+    ({ name, answer }) => !answer || savedDigests[name] || !saved.some((one) => isCopyOf(answer, one)),
+  );
 }
 
 // The submission may have been saved before a reload, or in another tab.

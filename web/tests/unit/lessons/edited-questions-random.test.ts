@@ -32,6 +32,7 @@ async function newBrowser() {
   const { answerQuestion } = await import('../../../src/lessons/answers/edited');
   const { questionIdsOf, storeRunIfBetter } = await import('../../../src/lessons/answers/questions');
   const { judgeAnswer, scored } = await import('../../../src/lessons/answers/score');
+  const { isFileOutdated } = await import('../../../src/lessons/answers/saved-files');
   const { carryOver } = await import('../../../src/lessons/questions/work');
   const task = () => tab.task(STRAGGLER.id);
 
@@ -43,6 +44,7 @@ async function newBrowser() {
   return {
     tab,
     openTask,
+    isReminded: () => isFileOutdated(task().owner),
     questions: () => questionIdsOf(task()),
     async answer(id: string, text: string): Promise<void> {
       await openTask();
@@ -150,3 +152,23 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 6)))(
     }
   },
 );
+
+test('she is reminded to save again after she answers an edited task, and not after she only opens it', async () => {
+  let now = 0;
+  vi.spyOn(Date, 'now').mockImplementation(() => ++now);
+
+  const browser = await newBrowser();
+  browser.tab.openAssignmentFile(assignmentFile(sealed()));
+  await browser.reachGoal();
+  await browser.answer('who', 's2 s3');
+  await browser.answer('when', '7');
+  await browser.tab.save();
+
+  const asks = STRAGGLER.asks.map((ask) => (ask.id === 'when' ? { ...ask, version: 'v2' } : ask));
+  browser.tab.openAssignmentFile(assignmentFile(sealed({ asks })));
+  await browser.openTask();
+  expect(browser.isReminded()).toBe(false);
+
+  await browser.answer('when', '1165');
+  expect(browser.isReminded()).toBe(true);
+});
