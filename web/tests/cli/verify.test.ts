@@ -333,6 +333,27 @@ test('an autograder that is out of time still writes results, and says so of eac
   });
 });
 
+test.for([
+  ['Ann Lee 4711', 10, 'Tasks were generated for "Ann Le"'],
+  ['Bo Marlin', 0, 'too different'],
+] as const)('an autograder checks a name that is corrected to “%s”', async ([name, score, says]) => {
+  const [source, out] = [join(folder, name), join(folder, `${name}.results`)];
+  const task = { exercise: 'puzzles-v2-winners-easy-2', studentName: 'Ann Le' };
+  const answers = askExercise({ ask: 'puzzles', ...task }).map(({ answer }) => answer);
+  const file = JSON.parse(askExercise({ ask: 'submission', ...task, answers })) as object;
+
+  await mkdir(join(source, 'submission'), { recursive: true });
+  await writeFile(join(source, 'submission', 'a.json'), JSON.stringify({ ...file, corrected_name: name }));
+  const settings = { salts: [''], expected: [task.exercise], points: 10, own: [], minutes: 40 };
+  await writeFile(join(source, 'course.json'), JSON.stringify(settings));
+
+  await called('gradescope', source, '--grade', join(source, 'submission'), '--out', out);
+  expect(JSON.parse(await readFile(out, 'utf8'))).toMatchObject({
+    score,
+    output: expect.stringContaining(says) as string,
+  });
+});
+
 test('an autograder for Gradescope runs in a bare folder and writes results.json', async ({ skip }) => {
   skip(process.platform === 'win32', 'Gradescope starts an autograder with bash');
   const source = join(folder, 'autograder', 'source');

@@ -64,7 +64,7 @@ async function resultOf(
     const { judgeOnPage } = await debuggerPart('codeJudge');
     return {
       file: name,
-      ...(await judgeOnPage(submission, { salt: salts[0], own, cancel })),
+      ...withCorrectedName(await judgeOnPage(submission, { salt: salts[0], own, cancel }), submission),
       ...identifiersOf(submission),
     };
   }

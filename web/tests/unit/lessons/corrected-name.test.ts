@@ -99,6 +99,10 @@ test('a classmate’s file earns no total under a corrected name', async () => {
     own.map((text) => JSON.stringify({ ...(JSON.parse(text) as object), corrected_name: name }));
 
   expect(classOf(own, copiedAs(`${NAME}y`))).toEqual([...classOf(own), [`${NAME}y`, null]]);
+  expect(classOf(copiedAs(`${NAME}a`), copiedAs(`${NAME}y`))).toEqual([
+    [`${NAME}a`, null],
+    [`${NAME}y`, null],
+  ]);
   expect(classOf(copiedAs('Quite Another'))).toEqual([['Quite Another', null]]);
   expect([...verify(copiedAs('Quite Another')).values()].map(({ verdict }) => verdict)).toEqual([
     'wrong-seed',

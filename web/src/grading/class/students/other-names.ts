@@ -115,6 +115,9 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
   const byTypedName = indexBy(students, ({ submitters }) =>
     submitters.flatMap(({ typed }) => typed.flatMap((one) => [keyOfName(one), wholeNameOf(withoutIds(one))])),
   );
+  const byEarlierName = indexBy(students, ({ files }) =>
+    files.flatMap(({ generated_for: earlier }) => (earlier === undefined ? [] : keyOfName(earlier))),
+  );
 
   /** Checks a name that the student has corrected. A classmate with that name gets the same tasks. */
   function noteEarlierName(student: Student, submitter: Submitter, earlier: string): void {
@@ -122,7 +125,10 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
     const team = lookUp(byWork, sharedWorkOf(student.files));
     const isOwnRow = (other: Student): boolean =>
       student.candidates.length === 1 && student.candidates[0]!.entries.some((own) => own === other.entry);
-    const classmates = [...lookUp(byName, keys), ...lookUp(byTypedName, keys)].filter(
+
+    // The classmate may have corrected that name too, so that it is nobody's now.
+    const hadName = lookUp(byEarlierName, [keyOfName(earlier)]);
+    const classmates = [...lookUp(byName, keys), ...lookUp(byTypedName, keys), ...hadName].filter(
       (other) => !team.includes(other) && !isOwnRow(other),
     );
     if (classmates.length === 0) return;
