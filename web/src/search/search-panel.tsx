@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import type { SourceLocation } from '../engine/playback/events';
+import { AskFirst } from '../ui/fields';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
 import { writeStorage, readStorage } from '../state/browser/storage';
@@ -419,13 +420,14 @@ export function SavedTests<Worker extends Closable, Found extends Report>({
               </button>
               <small>{sizeOf(test)}</small>
               {result && <Badge kind={result.verdict} />}
-              <button
-                class="quiet square"
-                aria-label={`Remove ${test.fault.name}`}
-                onClick={() => panel.saveTests(panel.tests.peek().filter((other) => other !== test))}
+              <AskFirst
+                look="quiet square"
+                label={`Remove ${test.fault.name}`}
+                question="Remove it?"
+                press={() => panel.saveTests(panel.tests.peek().filter((other) => other !== test))}
               >
                 <Icon name="close" size={12} />
-              </button>
+              </AskFirst>
               {result?.verdict === 'not-known' ? <p class="quiet-text">{result.why}</p> : null}
               {result?.verdict === 'fixed' && result.found ? (
                 <p class="quiet-text">Its schedule shows another bug: {result.found.fault.name}.</p>

@@ -16,6 +16,11 @@ test('a bug is found without a rule, is kept as a test, and is fixed with the ru
   await expect.poll(savedTests).not.toContain('Still fails');
   await press('Run again');
   await expect.poll(savedTests).toContain('Fixed');
+
+  const list = she.page.getByRole('region', { name: 'Saved tests' });
+  await list.getByRole('button', { name: /^Remove Leader/ }).click();
+  await press('Remove it?');
+  await list.waitFor({ state: 'detached' });
 });
 
 test('a canceled search says how far it got', async ({ visit }) => {
