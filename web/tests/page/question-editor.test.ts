@@ -181,6 +181,28 @@ test('a practice link opens the teacher’s run, stops there, and checks and sho
   await editor.getByText(/You also shared “The straggler” for practice/).waitFor();
 });
 
+test('Undo brings back the changes that she has discarded from a draft', async ({ visit }) => {
+  const teacher = await visit({ at: '#teach.write' });
+  const teach = await dialogOf(teacher.page);
+  await press(teach, /^No run/);
+
+  const editor = editorOf(teacher);
+  const title = () => editor.getByLabel('Title').inputValue();
+  await editor.getByLabel('Title').fill('Quorums');
+  await addsQuestion(editor, 'Written', 'Why a majority?');
+  await press(editor, 'Add to the assignment');
+  await editor.getByText(/is now in your assignment/).waitFor();
+  await editor.getByLabel('Title').fill('Majorities');
+
+  await teacher.page.evaluate(() => (location.hash = '#teach.set-up'));
+  await press(teach, 'Edit Quorums');
+  await press(teacher.page.locator('body'), 'Discard its changes');
+  await expect.poll(title).toBe('Quorums');
+
+  await teacher.page.getByText('Undo', { exact: true }).click();
+  await expect.poll(title).toBe('Majorities');
+});
+
 test('two tasks without a run stay apart, and an edit from the assignment keeps a student’s answer', async ({
   visit,
 }) => {

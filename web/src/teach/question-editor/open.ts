@@ -109,9 +109,20 @@ export async function editExercise(text: string): Promise<void> {
   const draft = storedDraft(read.id);
   if (draft === null || !hasWork(draft)) return openUnchanged();
 
+  async function discardChanges(id: string): Promise<void> {
+    const latest = storedDraft(id);
+    await openUnchanged();
+    if (latest === null) return;
+
+    notify('The draft’s changes are discarded.', 'info', {
+      text: 'Undo',
+      press: () => void openEditor(latest),
+    });
+  }
+
   await openEditor(draft);
   notify('This is your latest draft of the task.', 'info', {
     text: 'Discard its changes',
-    press: () => void openUnchanged(),
+    press: () => void discardChanges(draft.id),
   });
 }
