@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import css from './fields.css?inline';
 import { readNumber, type Limits } from './format';
-import { absorbSecondClick } from './second-click';
+import { absorbSecondClick, ignoreHeldEnter } from './second-click';
 import type { SelectProps } from './select';
 import { Slider } from './slider';
 import { useId } from './use-id';
@@ -146,7 +146,7 @@ export function AskFirst(props: AskFirstProps) {
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.repeat && event.key === 'Enter') event.preventDefault();
+    ignoreHeldEnter(event);
     if (event.key !== 'Escape' || !asks.value) return;
 
     event.preventDefault();

@@ -27,3 +27,8 @@ export function absorbSecondClick({ detail, clientX, clientY, currentTarget }: M
   (currentTarget.closest('dialog') ?? document.body).append(cover);
   setTimeout(() => cover.remove(), DOUBLE_CLICK_MS);
 }
+
+/** A held Enter key would press a button again and again. A held space bar presses it once. */
+export function ignoreHeldEnter(event: KeyboardEvent): void {
+  if (event.repeat && event.key === 'Enter') event.preventDefault();
+}

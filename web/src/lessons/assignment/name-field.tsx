@@ -8,6 +8,7 @@ import { currentAssignment } from '../../panels/tasks/assignment';
 import { combineStudents } from '../../state/learner/progress-file';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { AskFirst } from '../../ui/fields';
+import { absorbSecondClick } from '../../ui/second-click';
 import { numberOf, shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';
 import {
@@ -165,7 +166,9 @@ function NameQuestion({ field, correct, leavesRun }: QuestionProps) {
   useEffect(() => void (newName.value = null), [name]);
 
   function choice(label: string, act: () => unknown) {
-    const press = (): void => {
+    const press = (event: MouseEvent): void => {
+      // Another question may follow in the same place.
+      absorbSecondClick(event);
       document.getElementById(field)?.focus();
       act();
     };

@@ -6,6 +6,7 @@ import { leaveTask } from '../../panels/tasks/leave-task';
 import { notify } from '../../state/browser/notices';
 import { student, studentName } from '../../state/learner/student';
 import { AskFirst } from '../../ui/fields';
+import { absorbSecondClick, ignoreHeldEnter } from '../../ui/second-click';
 import { numberOf, shownNameOf } from '../answers/names';
 import {
   addStudent,
@@ -77,11 +78,20 @@ function AuthorQuestion() {
   const question = authorQuestion.value;
   if (question === null) return null;
 
+  // The question about the next person appears in the same place.
+  const replies = (isHers: boolean) => ({
+    onKeyDown: ignoreHeldEnter,
+    onClick(event: MouseEvent): void {
+      absorbSecondClick(event);
+      void question.reply(isHers);
+    },
+  });
+
   return (
     <div ref={reveal} class="name-question" role="alert">
       <p>{textOf(question)}</p>
-      <button onClick={() => void question.reply(true)}>Yes, combine them</button>
-      <button onClick={() => void question.reply(false)}>No, keep them apart</button>
+      <button {...replies(true)}>Yes, combine them</button>
+      <button {...replies(false)}>No, keep them apart</button>
     </div>
   );
 }
