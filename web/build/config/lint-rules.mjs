@@ -32,7 +32,8 @@ const ORDERED = {
   },
   state: {
     map: '../crate/ARCHITECTURE.md',
-    folders: ['browser', 'learner', 'places', 'run', 'inquiries', 'controls'],
+    folders: [TOP, 'browser', 'learner', 'places', 'run', 'inquiries', 'controls'],
+    top: ['read-only'],
   },
   stage: {
     map: 'src/stage/README.md',
