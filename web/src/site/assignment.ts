@@ -13,6 +13,11 @@ export const assignmentKey = (identity: string) => `raft-playground.assignment $
 
 export const currentAssignment = signal<Assignment | null>(assignmentOfTab());
 
+/** Changes only this tab, and stores nothing. */
+export function switchAssignment(assignment: Assignment | null): void {
+  currentAssignment.value = assignment;
+}
+
 function assignmentOfTab(): Assignment | null {
   // An embed shares the tab's storage with the full page, and must not make it forget its assignment.
   if (embedded) return null;

@@ -25,9 +25,14 @@ let load: () => Promise<Activities>;
 /** The lessons are a layer above the routes, so `main.tsx` says how to load them. */
 export const setActivityLoader = (loader: typeof load): void => void (load = loader);
 
+/** From now on, the page shows the cards of lessons and exercises. */
+export function beginLearning(): void {
+  learning.value = true;
+}
+
 /** Null if the code could not be fetched, which is reported. */
 export function activities(): Promise<Activities | null> {
-  learning.value = true;
+  beginLearning();
   return importOrNotify(load);
 }
 

@@ -9,3 +9,7 @@ export interface PracticeFilter {
 export const WHAT_IF_QUESTIONS: PracticeFilter = { verb: 'Predict', kindName: 'What if?' };
 
 export const practiceFilter = signal<PracticeFilter>({});
+
+export function filterPractice(wanted: PracticeFilter): void {
+  practiceFilter.value = wanted;
+}

@@ -1,6 +1,7 @@
 /** What the place of log puzzles should show next. Links and lessons ask for it before the place has loaded. */
 import { signal } from '@preact/signals';
 import type { Puzzle, PuzzleRun } from '../../engine/pkg/raft_playground';
+import { importOrNotify } from '../browser/parts';
 
 export type PuzzleRequest =
   | { show: 'drawing' }
@@ -16,6 +17,14 @@ export const puzzleRequest = signal<PuzzleRequest | null>(null);
 /** The fragment that opens the place as it is now. */
 export const puzzleAddress = signal('#puzzles');
 
+export function requestPuzzles(request: PuzzleRequest): void {
+  puzzleRequest.value = request;
+}
+
+export function showPuzzleAddress(fragment: string): void {
+  puzzleAddress.value = fragment;
+}
+
 export interface DrawnLogs {
   puzzle: Puzzle;
   /** Null if no run is known that has these logs. */
@@ -26,3 +35,12 @@ export interface DrawnLogs {
 
 /** Setting it opens the teacher's editor, which is a layer above the puzzles. */
 export const logsForTask = signal<DrawnLogs | null>(null);
+
+let loadTaskEditor: () => Promise<{ askAboutLogs(logs: DrawnLogs): Promise<void> }>;
+
+/** The teacher's editor is a layer above the puzzles, so `main.tsx` says how to load it. */
+export const setTaskEditorLoader = (loader: typeof loadTaskEditor): void => void (loadTaskEditor = loader);
+
+/** Opens the teacher's editor with a new task about these logs. */
+export const askStudentsAbout = async (logs: DrawnLogs): Promise<void> =>
+  (await importOrNotify(loadTaskEditor))?.askAboutLogs(logs);

@@ -17,3 +17,11 @@ export const teachPart = signal<TeachPart | null>(null);
 
 /** A salt's file that was dropped elsewhere, with the files beside it. The place takes them once it has loaded. */
 export const filesForTeach = signal<readonly File[]>([]);
+
+export function chooseTeachPart(chosen: TeachPart | null): void {
+  teachPart.value = chosen;
+}
+
+export function passFilesToTeach(files: readonly File[]): void {
+  filesForTeach.value = files;
+}

@@ -8,3 +8,10 @@ export const rulesAddress = signal('#rules');
 
 /** The same for "You are the replica". It may name a chapter. */
 export const replicaAddress = signal('#replica');
+
+const addresses = { whatIfAddress, rulesAddress, replicaAddress };
+
+/** Tells a place what to show. It does not open the place. */
+export function showInPlace(place: 'whatIf' | 'rules' | 'replica', address: string): void {
+  addresses[`${place}Address`].value = address;
+}
