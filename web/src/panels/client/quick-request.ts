@@ -10,6 +10,12 @@ export type Request = Extract<Action, { do: 'request' }>;
 /** The requests that the open lesson's step asks for, and that have not been sent yet. */
 export const requestsOfTask = signal<readonly Request[]>([]);
 
+/** Makes the buttons send these requests. Returns a function that brings back the usual ones. */
+export function offerRequests(requests: readonly Request[]): () => void {
+  requestsOfTask.value = requests;
+  return () => void (requestsOfTask.value = []);
+}
+
 const DEFAULTS = { do: 'request', client: 'C1', to: 'leader', key: 'x' } as const;
 
 const script = computed(() => {

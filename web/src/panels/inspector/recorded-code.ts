@@ -10,3 +10,8 @@ interface RecordedCode {
 
 /** The debugger sets this for a playback that comes with its code. */
 export const recordedCode = signal<RecordedCode | null>(null);
+
+/** Makes the inspector link the places in this playback to their code. */
+export function linkToCode(code: RecordedCode): void {
+  recordedCode.value = code;
+}

@@ -25,6 +25,12 @@ const answerLine = signal({ number: 0, text: '', since: 0 });
 /** Whether the steps of guided pace are announced. They cover the important events. */
 export const announcesSteps = signal(false);
 
+/** Call this while the steps of guided pace are announced. Returns a function that announces the events again. */
+export function muteEvents(): () => void {
+  announcesSteps.value = true;
+  return () => void (announcesSteps.value = false);
+}
+
 let lastEvent = -1;
 let lastSpoken = -Infinity;
 let later: ReturnType<typeof setTimeout> | undefined;

@@ -17,8 +17,20 @@ effect(() => {
 /** Steps through the lesson whose run is presented; null without one. Lessons provide it. */
 export const turnLesson = signal<((direction: 1 | -1) => Promise<void>) | null>(null);
 
+/** Lets a clicker step through a lesson or an exercise. Returns a function that gives the clicker back to the run. */
+export function lendClicker(turn: (direction: 1 | -1) => Promise<void>): () => void {
+  turnLesson.value = turn;
+  return () => {
+    if (turnLesson.peek() === turn) turnLesson.value = null;
+  };
+}
+
+export function hideGuide(): void {
+  wantsGuide.value = false;
+}
+
 export function toggleGuide(): void {
-  if (isGuideBeside.value) wantsGuide.value = false;
+  if (isGuideBeside.value) hideGuide();
   else showGuide();
 }
 
