@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
-import { isModal, openDialog } from './dialogs';
+import { closeDialog, isModal } from './dialogs';
 import css from './dialogs.css?inline';
 import { Icon } from './icons';
 import { ManualLink } from './manual-link';
@@ -19,16 +19,23 @@ interface DialogProps {
   help?: ManualTopic;
   /** Makes it a sheet beside the stage, which stays usable; closing it sets this to false. */
   sheet?: Signal<boolean>;
-  /** For a dialog over a place, which stays open. */
+  /** Makes it a sheet beside the stage, which stays usable. */
+  isSheet?: boolean;
+  /** For a sheet, and for a dialog over a place, which stays open. */
   onClose?: () => void;
   children: ComponentChildren;
 }
 
-export function close(): void {
-  openDialog.value = null;
-}
+export const close = closeDialog;
 
-export function Dialog({ title, help, sheet, onClose = close, children }: DialogProps) {
+export function Dialog({
+  title,
+  help,
+  sheet,
+  isSheet = sheet !== undefined,
+  onClose = closeDialog,
+  children,
+}: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
   const leave = sheet ? () => void (sheet.value = false) : onClose;
   const id = useId();
@@ -36,13 +43,13 @@ export function Dialog({ title, help, sheet, onClose = close, children }: Dialog
   const beside = useRef(false);
   useEffect(() => {
     const [dialog, before] = [box.current!, document.activeElement];
-    if (sheet) dialog.show();
+    if (isSheet) dialog.show();
     else dialog.showModal();
-    if (!sheet) isModal.value = true;
+    if (!isSheet) isModal.value = true;
     // Focus the dialog, not its first button, so that screen readers start with the title.
     (dialog.querySelector<HTMLElement>('[autofocus]') ?? dialog).focus();
     return () => {
-      if (!sheet) isModal.value = false;
+      if (!isSheet) isModal.value = false;
       // Something opened from the dialog may have taken the focus.
       const now = document.activeElement;
       if (before instanceof HTMLElement && (now === document.body || dialog.contains(now))) before.focus();
@@ -51,7 +58,7 @@ export function Dialog({ title, help, sheet, onClose = close, children }: Dialog
   return (
     <dialog
       ref={box}
-      class={sheet ? 'sheet' : 'dialog'}
+      class={isSheet ? 'sheet' : 'dialog'}
       aria-labelledby={id}
       tabIndex={-1}
       onClose={(e) => {
@@ -61,7 +68,7 @@ export function Dialog({ title, help, sheet, onClose = close, children }: Dialog
       // A press on the backdrop targets the dialog element itself.
       onPointerDown={(e) => (beside.current = e.target === e.currentTarget)}
       onClick={(e) => {
-        if (!sheet && beside.current && e.target === e.currentTarget) onClose();
+        if (!isSheet && beside.current && e.target === e.currentTarget) onClose();
       }}
     >
       <div class="dialog-body">
@@ -74,7 +81,7 @@ export function Dialog({ title, help, sheet, onClose = close, children }: Dialog
         </div>
         {children}
       </div>
-      {sheet ? null : <Notices inDialog />}
+      {isSheet ? null : <Notices inDialog />}
     </dialog>
   );
 }

@@ -28,14 +28,43 @@ export type DialogName =
   | 'export'
   | 'language';
 
-export const openDialog = signal<DialogName | null>(null);
+const state = {
+  /** The one dialog or place that is open. */
+  openDialog: signal<DialogName | null>(null),
+  /** Replaces the place's title while the place shows an activity of another kind, such as a level. */
+  placeTitle: signal<string | null>(null),
+};
+
+export const { openDialog, placeTitle } = state;
 
 export const openPlace = computed(() => {
   const name = openDialog.value;
   return name !== null && name in PLACES ? (name as PlaceName) : null;
 });
 
-/** Replaces the place's title while the place shows an activity of another kind, such as a level. */
-export const placeTitle = signal<string | null>(null);
-
 export const isModal = signal(false);
+
+/** Replaces the dialog or place that is open. */
+export function showDialog(name: Exclude<DialogName, PlaceName>): void {
+  state.openDialog.value = name;
+}
+
+/** Replaces the dialog or place that is open. */
+export function showPlace(name: PlaceName): void {
+  state.openDialog.value = name;
+}
+
+/** Closes the dialog or place, which leads back to the stage. */
+export function closeDialog(): void {
+  state.openDialog.value = null;
+}
+
+export function toggleDialog(name: DialogName): void {
+  state.openDialog.value = openDialog.peek() === name ? null : name;
+}
+
+/** Returns a function that gives the place its own title back. */
+export function retitlePlace(title: string): () => void {
+  state.placeTitle.value = title;
+  return () => void (state.placeTitle.value = null);
+}
