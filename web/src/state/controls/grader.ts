@@ -166,6 +166,10 @@ export function cancel(): void {
   resume();
 }
 
+export function chooseSeeds(count: number): void {
+  seeds.value = count;
+}
+
 /** Changes the settings of the replicas. Results with the old ones no longer count. */
 export function choose(other: Profile): void {
   cancel();

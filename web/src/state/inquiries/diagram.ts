@@ -9,11 +9,21 @@ import { changes, frame } from '../run/run';
 /** What is visible, and at what resolution. */
 export type Wanted = Omit<StretchInquiry, 'ask'>;
 
+interface Opening {
+  player: Player;
+  from: number;
+  to: number;
+}
+
 /** The newest stretch that has arrived. Another one may be visible by now. */
 export const stretch = signal<Stretch | null>(null);
 
 /** The times at which the diagram opens for one playback, in µs: those of the messages behind a bug. */
-export const opening = signal<{ player: Player; from: number; to: number } | null>(null);
+export const opening = signal<Opening | null>(null);
+
+export function openDiagramAt(times: Opening): void {
+  opening.value = times;
+}
 
 /** While the run plays, a stretch is fetched at most this often, in ms. */
 const PACE = 90;

@@ -7,7 +7,9 @@ import { notify } from '../browser/notices';
 import { ask, frame, pause, settings } from '../run/run';
 
 /** The kind of search: a predicate, or words in events. */
-export const way = signal<'predicate' | 'words'>('words');
+type Way = 'predicate' | 'words';
+
+export const way = signal<Way>('words');
 export const typed = signal('');
 
 /** What the core searches for. Words are turned into a predicate. */
@@ -35,6 +37,16 @@ export const busy = signal(false);
 let search = 0;
 /** Counts the searches here: a newer one cancels all earlier ones. */
 let look = 0;
+
+export function typeSearch(text: string): void {
+  typed.value = text;
+  wrong.value = null;
+}
+
+export function chooseWay(chosen: Way): void {
+  way.value = chosen;
+  wrong.value = null;
+}
 
 /** Max retries while the worker loads the code for inquiries. */
 const MAX_WAITS = 500;

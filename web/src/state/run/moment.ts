@@ -108,6 +108,10 @@ const onTheWay = (at: number, run: number): boolean =>
 /** What the jump buttons and keys jump to. */
 export const landmark = signal<Landmark>('election');
 
+export function chooseLandmark(kind: Landmark): void {
+  landmark.value = kind;
+}
+
 export const LANDMARKS: Record<Landmark, { title: string; name: string }> = {
   election: { title: 'Election', name: 'election' },
   commit: { title: 'Commit', name: 'commit' },

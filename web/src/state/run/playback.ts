@@ -12,6 +12,10 @@ import { onceRunning, playBack, playing, runsSeen, settings, speed, playControls
  */
 export const lingers = signal(true);
 
+export function toggleLingering(): void {
+  lingers.value = !lingers.value;
+}
+
 /** A message stays on the stage for as long as a flight of this length would, in µs. */
 const VISIBLE = 12_000;
 /** How much faster the time between messages passes. */
