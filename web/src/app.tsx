@@ -1,7 +1,7 @@
 /** The page. The stage comes first, and everything around it follows once the cluster runs. */
 import { useSignalEffect } from '@preact/signals';
 import { Header } from './app/page/header';
-import { inStory } from './app/start/opening';
+import { inStory } from './state/places/introduction';
 import { StageArea } from './app/stage-area/stage-area';
 import { openDialog, openPlace } from './ui/dialogs';
 import { Loading } from './ui/loading';

@@ -7,7 +7,7 @@ import { syncStretch } from '../state/inquiries/diagram';
 import { goTo } from '../state/run/moment';
 import { frame, playback, playing, settings, shownName } from '../state/run/run';
 import { pointedMessage } from '../stage/input/hit';
-import { hovered, selected, type Hover } from '../state/run/selection';
+import { endHover, hover, hovered, inspect, selected, type Hover } from '../state/run/selection';
 import { palette, watchPalette } from '../stage/draw/palette';
 import { regionOf } from '../stage/replicas/replica-words';
 import { Gestures } from '../panels/history/gestures';
@@ -71,7 +71,7 @@ export function Chart() {
     return () => {
       for (const end of ends) end();
       tip.value = null;
-      hovered.value = null;
+      endHover();
     };
   }, []);
   return (
@@ -218,7 +218,7 @@ function point(
   tip.value =
     description && event ? { ...description, x: event.clientX - left, y: event.clientY - top } : null;
   const pick = place && now ? pickAt(place, now) : null;
-  if (JSON.stringify(pick) !== JSON.stringify(hovered.peek())) hovered.value = pick;
+  if (JSON.stringify(pick) !== JSON.stringify(hovered.peek())) hover(pick);
 }
 
 function describeAt(
@@ -243,8 +243,7 @@ function click(now: Drawing, { arrow, span: at, wait, x, y, time }: Place): void
   if (arrow >= 0) {
     moveCursorTo(now.stretch, arrow);
     const isHead = nearHead(lineOf(now, arrow), x, y);
-    if (playback.peek() && !isHead)
-      selected.value = { kind: 'message', id: now.stretch.arrows[arrow + ARROW.ID]! };
+    if (playback.peek() && !isHead) inspect({ kind: 'message', id: now.stretch.arrows[arrow + ARROW.ID]! });
     goToEnd(now, arrow, isHead);
   } else if (wait >= 0) go(now.stretch.waits[wait + WAIT.FROM]!);
   else go(at >= 0 ? now.stretch.spans[at + SPAN.FROM]! : time);
@@ -303,9 +302,9 @@ function Names() {
             style={{ top: `${y}px` }}
             aria-pressed={selected.value?.kind === kind && selected.value.name === name}
             data-hovered={pick !== null && 'name' in pick && pick.name === name}
-            onClick={() => (selected.value = own)}
-            onPointerEnter={() => (hovered.value = own)}
-            onPointerLeave={() => (hovered.value = null)}
+            onClick={() => inspect(own)}
+            onPointerEnter={() => hover(own)}
+            onPointerLeave={endHover}
           >
             {shownName(name, 6)}
             {region && <small> {region}</small>}

@@ -12,7 +12,7 @@ import { SeekProgress } from '../panels/timeline/seek-progress';
 import { Notices } from '../ui/notices';
 import { PlayControlsBar } from '../panels/timeline/play-controls';
 import { ViolationBanner } from '../app/stage-area/commentary';
-import { hidesMessages, showsMarkers } from '../state/controls/view-choice';
+import { showEmbeddedParts } from '../state/controls/view-choice';
 import { StageArea } from '../app/stage-area/stage-area';
 import { lastMove, play, type Move } from '../state/run/run';
 import { question } from '../state/run/selection';
@@ -39,8 +39,7 @@ const BELOW = ['diagram', 'history'] as const;
 export function show(root: HTMLElement): void {
   const { panels, theme: asked, wrong } = parametersOf(location.search);
   theme.value = asked;
-  showsMarkers.value = panels.includes('logs');
-  hidesMessages.value = !panels.includes('stage');
+  showEmbeddedParts({ hasStage: panels.includes('stage'), hasLogs: panels.includes('logs') });
   root.classList.add('embed');
   root.dataset['sentence'] = String(panels.includes('sentence'));
   keepFocus();

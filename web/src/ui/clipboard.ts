@@ -1,6 +1,6 @@
 /** Copies texts, or shows them if the browser does not let the page copy. */
 import { signal } from '@preact/signals';
-import { openDialog } from './dialogs';
+import { showDialog } from './dialogs';
 
 /** A text to copy by hand, and what it is, such as "The link to this moment". */
 export const byHand = signal({ what: '', text: '' });
@@ -39,5 +39,5 @@ export async function copied(text: Promise<string | null>): Promise<boolean> {
 /** Shows a text, selected, for users to copy themselves. */
 export function copyByHand(what: string, text: string): void {
   byHand.value = { what, text };
-  openDialog.value = 'copy';
+  showDialog('copy');
 }

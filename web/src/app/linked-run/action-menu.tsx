@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { actionText } from '../../engine/words/describe-action';
 import type { ActionEffect } from '../../engine/protocol/find-protocol';
-import { isSeen, showBottomPanel } from '../../panels/view';
+import { isSeen, showBottomPanel } from '../../panels/layout/open-panels';
 import { effectsIn } from '../../state/inquiries/action-effects';
 import { actions, changes, scenarioText, hasOwnMachine } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';

@@ -10,7 +10,7 @@ import { textOf } from '../../stage/steps/sentence';
 import { guard } from '../../state/run/limits';
 import { linkFailure, linkMachine } from '../../state/run/linked-run';
 import { frame, playing } from '../../state/run/run';
-import { question } from '../../state/run/selection';
+import { askWhy } from '../../state/run/selection';
 import { splitAtCode } from '../../ui/code-spans';
 import css from './failure-line.css?inline';
 import {
@@ -136,7 +136,7 @@ function SmallLine({ text, why }: Aside) {
 
 function WhyButton({ why, label }: { why: Why; label: string }) {
   return (
-    <button class="go" aria-label={label} onClick={() => (question.value = { ...why })}>
+    <button class="go" aria-label={label} onClick={() => askWhy({ ...why })}>
       Why?
     </button>
   );

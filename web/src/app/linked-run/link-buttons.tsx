@@ -1,7 +1,7 @@
 /** A link opens after its actions, so the reader has seen none of them. These buttons play them and list them. */
 import { computed } from '@preact/signals';
 import { addStyles } from '../../add-styles';
-import { hasTask } from '../../panels/view';
+import { hasTask } from '../../state/places/activity-card';
 import { hidesAnswers, isReplaying } from '../../stage/guide/narration';
 import { endsAtQuestions } from '../../state/run/limits';
 import { isLinkUnchanged, linkedRun, noteArrival } from '../../state/run/linked-run';

@@ -3,7 +3,7 @@ import { openDropped } from '../../panels/files/drop-area';
 import { pickFile } from '../../panels/gallery/scenario-list';
 import { Card, CardGroup, Intro } from '../../site/cards';
 import { DESTINATIONS } from '../../site/destinations';
-import { close } from '../../ui/dialog';
+import { closeDialog } from '../../ui/dialogs';
 import { DropHere } from '../../ui/drop-here';
 import { manualAddress } from '../../ui/manual-topics';
 
@@ -39,12 +39,12 @@ const EXAMPLES = [
 ];
 
 function openOnStage(transfer: DataTransfer): void {
-  close();
+  closeDialog();
   void openDropped(transfer);
 }
 
 function chooseHistory(): void {
-  close();
+  closeDialog();
   pickFile();
 }
 

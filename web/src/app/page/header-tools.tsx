@@ -1,12 +1,14 @@
 /** The right end of the header: the search, the manual and the page's own settings. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { version } from '../../../package.json';
-import { isGuided, room, shown } from '../../panels/view';
+import { shown } from '../../panels/layout/open-panels';
+import { room } from '../../state/browser/screen-size';
+import { isGuided } from '../../state/places/activity-card';
 import { startSearch } from '../../site/search-box';
 import { SEARCH_HINT } from '../../site/sections';
 import { leaveActivity } from '../../state/learner/learning';
 import { theme, type Theme } from '../../state/browser/theme';
-import { openDialog, openPlace } from '../../ui/dialogs';
+import { closeDialog, openPlace, showDialog } from '../../ui/dialogs';
 import { ManualLink } from '../../ui/manual-link';
 import { manualAddress } from '../../ui/manual-topics';
 import { Menu } from '../../ui/menu';
@@ -16,7 +18,7 @@ import { toolGroups, viewGroups } from '../stage-area/run-bar';
 const NEXT_THEME: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
 
 async function playIntroduction(): Promise<void> {
-  openDialog.value = null;
+  closeDialog();
   await leaveActivity();
   await playStory();
 }
@@ -30,7 +32,7 @@ export function HeaderTools() {
     isPhone && { text: 'Help', run: () => open(manualAddress('home'), '_blank', 'noopener') },
     { text: 'Play the introduction', run: playIntroduction },
     { text: `Theme: ${theme.value}`, run: () => (theme.value = NEXT_THEME[theme.value]) },
-    !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => (openDialog.value = 'help') },
+    !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => showDialog('help') },
     { text: 'About and license', run: () => open(manualAddress('about'), '_blank', 'noopener') },
   ];
 

@@ -1,5 +1,5 @@
 /** The site's header. `build/site/header.ts` writes the same for the essay and the manual. */
-import { workbench } from '../../panels/view';
+import { workbench } from '../../panels/layout/workbench';
 import { SECTIONS, type Section } from '../../site/sections';
 import { activityOnStage } from '../../state/learner/learning';
 import { onceRunning } from '../../state/run/run';

@@ -14,21 +14,21 @@ import {
   toggle,
   playControls,
 } from '../../state/run/run';
-import { question, selected } from '../../state/run/selection';
+import { clearSelection, closeAnswer, inspectReplica, question, selected } from '../../state/run/selection';
 import { neighbouringSpeed, singleKeys } from '../../state/run/preferences';
 import { tool } from '../../stage/input/tool';
 import {
-  asked,
-  focusRequestField,
   closePanel,
   isSeen,
   view,
   splitBottomPanel,
   toggleBottomPanel,
-  presenting,
-  settingsOpen,
-  toggleSettings,
-} from '../../panels/view';
+} from '../../panels/layout/open-panels';
+import { focusRequestField, typeAhead } from '../../panels/layout/request-field';
+import { inStory, endIntroduction } from '../../state/places/introduction';
+import { presenting } from '../../state/places/presenting';
+import { toggleSettings, closeSettings } from '../../state/places/settings-sheet';
+import { showDialog, showPlace, closeDialog, toggleDialog } from '../../ui/dialogs';
 import { openDialog, openPlace, type DialogName } from '../../ui/dialogs';
 import type { KeyName } from '../../panels/page/help';
 import { startOver } from '../../panels/settings/start-over';
@@ -37,7 +37,6 @@ import { toNextCaption } from '../../state/controls/tour';
 import { replicaIndex } from '../../panels/page/cluster-status';
 import { replicaOffers, take, type ReplicaOffer } from '../../state/controls/offers';
 import { hideBar } from '../stage-area/near';
-import { inStory } from '../start/opening';
 import { leaveControl } from '../../ui/focus';
 import { isInputMethodKey } from '../../ui/input-method';
 
@@ -86,7 +85,7 @@ function healAll(): void {
 function choose(key: string): void {
   const name = replicaName(Number(key) - 1);
   if (replicaIndex(frame.peek(), name) < 0) return;
-  selected.value = { kind: 'replica', name };
+  inspectReplica(name);
   // Shortcuts act on the focused replica, so the focus must follow the selection.
   if (document.activeElement?.closest('.replica'))
     document.querySelector<SVGElement>(`.replica[data-name="${name}"]`)?.focus();
@@ -94,16 +93,16 @@ function choose(key: string): void {
 
 /** Opens a dialog if the run supports it, or closes it again. */
 function opens(name: DialogName, isSupported: boolean): void {
-  if (isSupported) openDialog.value = openDialog.value === name ? null : name;
+  if (isSupported) toggleDialog(name);
 }
 
 function leave(): void {
-  if (openDialog.value) openDialog.value = null;
-  else if (inStory.value) inStory.value = false;
-  else if (document.querySelector('.sheet')) settingsOpen.value = false;
+  if (openDialog.value) closeDialog();
+  else if (inStory.value) endIntroduction();
+  else if (document.querySelector('.sheet')) closeSettings();
   else if (tool.value === 'cut') tool.value = 'select';
-  else if (question.value) question.value = null;
-  else if (selected.value) selected.value = null;
+  else if (question.value) closeAnswer();
+  else if (selected.value) clearSelection();
   else if (view.value) closePanel(view.value);
   else if (presenting.value) void presenter().then((part) => part?.leavePresenter());
 }
@@ -151,10 +150,10 @@ export const BINDINGS: Record<KeyName, Binding> = {
   split: { on: [';'], run: splitBottomPanel },
   why: { on: ['w'], run: () => void (can('explain') && askOfSelected()) },
   find: { on: ['f'], run: find },
-  lessons: { on: ['j'], run: () => (openDialog.value = 'lessons') },
-  grader: { on: ['v'], run: () => (openDialog.value = 'grader') },
+  lessons: { on: ['j'], run: () => showPlace('lessons') },
+  grader: { on: ['v'], run: () => showPlace('grader') },
 
-  gallery: { on: ['o', 'q'], run: () => (openDialog.value = 'gallery') },
+  gallery: { on: ['o', 'q'], run: () => showPlace('gallery') },
   presenter: { on: ['z'], run: () => void presenter().then((part) => part?.togglePresenter()) },
   settings: {
     on: ['s'],
@@ -163,7 +162,7 @@ export const BINDINGS: Record<KeyName, Binding> = {
     },
   },
   link: { on: ['l'], run: () => void copyLink() },
-  help: { on: ['?'], run: () => (openDialog.value = 'help') },
+  help: { on: ['?'], run: () => showDialog('help') },
   next: { on: ['F6'], run: () => nextRegion(false) },
   leave: { on: ['Escape'], run: leave },
 };
@@ -183,23 +182,10 @@ function enterRequest(): void {
   if (hasOwnMachine.peek()) return;
 
   // The introduction ends when a panel opens, but it does not notice a key from before it has loaded.
-  inStory.value = false;
+  endIntroduction();
 
   // The forms for students' programs may have no text field.
   focusRequestField(playback.peek() ? {} : { typed: '' });
-}
-
-/** Keeps a key for the request field while that is still loading. Returns whether it did. */
-function typeAhead({ key }: KeyboardEvent): boolean {
-  const { typed } = asked.peek() ?? {};
-  if (typed === undefined) return false;
-
-  if (key === 'Escape') asked.value = null;
-  else if (key === 'Backspace') asked.value = { typed: typed.slice(0, -1) };
-  else if (key === 'Enter') asked.value = { typed: `${typed}\n` };
-  else if (key.length === 1) asked.value = { typed: typed + key };
-  else return false;
-  return true;
 }
 
 /** When presenting, the next step may also be a scripted action. */
@@ -254,7 +240,7 @@ export function onKey(e: KeyboardEvent): void {
     if (leaves) leaveControl();
     if (!leaves || !target.closest('.sheet')) return;
   }
-  if (typeAhead(e)) {
+  if (typeAhead(e.key)) {
     e.preventDefault();
     return;
   }

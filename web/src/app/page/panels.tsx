@@ -8,25 +8,22 @@ import { onDemand } from '../../ui/on-demand';
 import {
   closePanel,
   bottomPanels,
-  isGuided,
   opened,
-  room,
-  settingsOpen,
   shown,
   togglePanel,
-  workbench,
   type BottomPanel,
   type SidePanel,
-  presenting,
-} from '../../panels/view';
+} from '../../panels/layout/open-panels';
+import { workbench } from '../../panels/layout/workbench';
+import { room } from '../../state/browser/screen-size';
+import { isGuided } from '../../state/places/activity-card';
+import { inStory } from '../../state/places/introduction';
+import { presenting } from '../../state/places/presenting';
+import { settingsOpen, regionEditor } from '../../state/places/settings-sheet';
 import { showOnly, stageChoice } from '../../stage/labels/layers';
-import { can, hasOwnMachine, narration, onceRunning } from '../../state/run/run';
-import { canEditRegions, regionEditor } from '../../state/places/region-editor';
-import { hasRunControls } from '../../state/controls/run-controls';
-import { needsLogs } from '../../state/controls/view-choice';
-import { inStory } from '../start/opening';
+import { can, hasOwnMachine, onceRunning } from '../../state/run/run';
 import css from './panels.css?inline';
-import { question } from '../../state/run/selection';
+import { closeAnswer, question } from '../../state/run/selection';
 
 addStyles(css);
 
@@ -59,12 +56,8 @@ export function panelNamed(name: SidePanel | BottomPanel) {
 const ORDER = ['client', 'inspector', 'events'] as const;
 
 export function Panels() {
-  useSignalEffect(() => void (needsLogs.value = isGuided.value || narration.value !== null));
   // The introduction explains neither the indexes nor the no-op.
   useSignalEffect(() => (inStory.value ? showOnly({ nextIndex: false, noOps: false }) : undefined));
-  useSignalEffect(
-    () => void (canEditRegions.value = hasRunControls.value && !inStory.value && !presenting.value),
-  );
 
   const Sheet = regionEditor.value ? Regions : Settings;
   const bench = inStory.value ? null : workbench.value;
@@ -137,7 +130,7 @@ function Closable({ panel }: { panel: SidePanel }) {
   // Closing an answer leads back to whatever it replaced.
   const isAnswer = panel === 'inspector' && question.value !== null;
   const close = ({ detail }: MouseEvent): void => {
-    if (isAnswer) question.value = null;
+    if (isAnswer) closeAnswer();
     else closePanel(panel);
     // The button disappears with its panel, so keyboard users need the focus somewhere else.
     if (detail === 0) document.getElementById('stage')?.focus();

@@ -9,22 +9,18 @@ import { onDemand } from '../../ui/on-demand';
 import css from './commentary.css?inline';
 import { useComputed } from '@preact/signals';
 import { Named } from '../../panels/inspector/parts';
-import {
-  bottomPanels,
-  closeAllPanels,
-  hasTask,
-  hasToolbarField,
-  room,
-  runNote,
-  shown,
-} from '../../panels/view';
+import { bottomPanels, closeAllPanels, shown } from '../../panels/layout/open-panels';
+import { hasToolbarField } from '../../panels/layout/request-field';
+import { runNote } from '../../panels/layout/workbench';
+import { room } from '../../state/browser/screen-size';
+import { hasTask } from '../../state/places/activity-card';
 import { Caption } from '../../stage/guide/caption';
 import { RepairBar, RepairButton } from '../../stage/view/repair-bar';
 import { repairFocus } from '../../stage/view/repair-steps';
 import { stageChoice } from '../../stage/labels/layers';
 import { layoutOptions, stageLayout } from '../../stage/view/stage-view';
 import { tool } from '../../stage/input/tool';
-import { scrolledTo } from '../../state/controls/view-choice';
+import { scrolledTo, scrollLogsTo } from '../../state/controls/view-choice';
 import { linkedRun, linkFailure } from '../../state/run/linked-run';
 import { can, frame, lastMove, notifyAboutMoment, playback } from '../../state/run/run';
 import { embedded } from '../../state/browser/storage';
@@ -56,9 +52,7 @@ export function Commentary() {
       {linkFailure.value ? <FailureLine>{sentence}</FailureLine> : sentence}
       {linkedRun.value && <LinkButtons />}
       <div class="log-buttons">
-        {scrolledTo.value !== null && (
-          <button onClick={() => (scrolledTo.value = null)}>Newest entries</button>
-        )}
+        {scrolledTo.value !== null && <button onClick={() => scrollLogsTo(null)}>Newest entries</button>}
         <ShowLogsButton />
         <RepairButton />
       </div>

@@ -1,22 +1,6 @@
 /** The row above the stage: the run's name, and the tools that work on this run. */
-import { openDialog, openPlace, type DialogName } from '../../ui/dialogs';
-import {
-  splitBottomPanel,
-  toggleBottomPanel,
-  bottomPanels,
-  isGuided,
-  isSeen,
-  workbench,
-  room,
-  shown,
-  showsChart,
-  timeTools,
-  togglePanel,
-  type BottomPanel,
-  type View,
-  toggleSettings,
-  historyName,
-} from '../../panels/view';
+import { openPlace, toggleDialog, type DialogName } from '../../ui/dialogs';
+import { showsChart } from '../../panels/view';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { Menu, type Item } from '../../ui/menu';
@@ -31,11 +15,27 @@ import { can } from '../../state/run/run';
 import { startOver } from '../../panels/settings/start-over';
 import { canShowChart, toggleChart } from '../../panels/timeline/chart/fold';
 import { explainMarks } from '../../panels/timeline/line';
-import { inStory } from '../start/opening';
+import {
+  splitBottomPanel,
+  toggleBottomPanel,
+  bottomPanels,
+  isSeen,
+  shown,
+  togglePanel,
+  type BottomPanel,
+  type View,
+  historyName,
+} from '../../panels/layout/open-panels';
+import { timeTools, toggleTimeTools } from '../../panels/layout/time-tools';
+import { workbench } from '../../panels/layout/workbench';
+import { room } from '../../state/browser/screen-size';
+import { isGuided } from '../../state/places/activity-card';
+import { inStory } from '../../state/places/introduction';
+import { toggleSettings } from '../../state/places/settings-sheet';
 
 const ContinueLink = onDemand(() => import('../../lessons/path/continue-link').then((m) => m.ContinueLink));
 
-const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
+const opens = (name: DialogName) => () => toggleDialog(name);
 const search = async () =>
   (await importOrNotify(() => import('../../search/failure-search')))?.openSearch('random');
 const askAboutThis = async () =>
@@ -88,7 +88,7 @@ export function viewGroups(phone: boolean) {
         {
           text: 'More timeline buttons',
           on: timeTools.value,
-          run: () => (timeTools.value = !timeTools.value),
+          run: toggleTimeTools,
         },
         { text: 'Timeline legend', run: explainMarks },
       ],

@@ -5,7 +5,7 @@ import { onDemand } from '../../ui/on-demand';
 import { Stage } from '../../stage/view/stage';
 import { onceRunning } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
-import { inStory } from '../start/opening';
+import { inStory } from '../../state/places/introduction';
 
 const Overlays = onDemand(() => import('../../stage/view/overlays').then((m) => m.Overlays), onceRunning);
 const Near = onDemand(() => import('./near').then((m) => m.Beside), onceRunning);

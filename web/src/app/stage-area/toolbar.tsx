@@ -2,34 +2,29 @@
 import { computed, useComputed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { hasCutLinks } from '../../state/controls/broken';
-import { openDialog } from '../../ui/dialogs';
+import { shown, showPanel } from '../../panels/layout/open-panels';
+import { focusRequestField, noteToolbarField } from '../../panels/layout/request-field';
+import { workbench } from '../../panels/layout/workbench';
+import { room } from '../../state/browser/screen-size';
+import { isGuided } from '../../state/places/activity-card';
+import { presenting } from '../../state/places/presenting';
+import { editRegions, settingsOpen } from '../../state/places/settings-sheet';
+import { askWhy } from '../../state/run/selection';
+import { showDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
 import { Loading } from '../../ui/loading';
 import { Menu, type MenuFormProps } from '../../ui/menu';
 import { onDemand } from '../../ui/on-demand';
 import { lossPercent, plural } from '../../ui/format';
 import { importOrNotify } from '../../state/browser/parts';
-import { editRegions } from '../../state/places/region-editor';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
-import {
-  focusRequestField,
-  hasToolbarField,
-  isGuided,
-  presenting,
-  room,
-  settingsOpen,
-  shown,
-  showPanel,
-  workbench,
-} from '../../panels/view';
 import { shortened } from '../../stage/draw/text';
 import { tool } from '../../stage/input/tool';
 import { changedFrame, clients } from '../../state/run/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../../stage/guide/narration';
 import { captions } from '../../state/controls/tour';
 import { act, can, hasOwnMachine, playback, settings, notifyAboutMoment } from '../../state/run/run';
-import { question } from '../../state/run/selection';
 import { forbids } from '../../state/controls/offers';
 import { nextGet, nextPut, sendRequest } from '../../panels/client/quick-request';
 import { OperatorMenu } from '../../panels/members/operator-menu';
@@ -86,7 +81,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
         text: 'Partition…',
         shortcut: 'G',
         not: limits?.kinds('cut', 'partition'),
-        run: () => (openDialog.value = 'groups'),
+        run: () => showDialog('groups'),
       },
       {
         text: 'Heal all',
@@ -101,7 +96,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
           text: 'Change members…',
           shortcut: 'M',
           not: limits?.kinds('configure'),
-          run: () => (openDialog.value = 'members'),
+          run: () => showDialog('members'),
         },
     ],
   ];
@@ -160,10 +155,7 @@ function FaultsMenu() {
 }
 
 function ToolbarField() {
-  useLayoutEffect(() => {
-    hasToolbarField.value = true;
-    return () => void (hasToolbarField.value = false);
-  }, []);
+  useLayoutEffect(noteToolbarField, []);
 
   return (
     <CommandField isCompact>
@@ -223,7 +215,7 @@ function LeaderStatus() {
   if (text === null) return null;
 
   return (
-    <button class="quiet leader-status" onClick={() => (question.value = { about: 'leader' })}>
+    <button class="quiet leader-status" onClick={() => askWhy({ about: 'leader' })}>
       {text} <b>Why?</b>
     </button>
   );

@@ -1,6 +1,5 @@
 /** Chooses what a visit opens with: a link's run, the story, or free play. */
-import { signal } from '@preact/signals';
-import { introductionRun } from '../../state/controls/view-choice';
+import { beginIntroduction, endIntroduction } from '../../state/places/introduction';
 import { embedded, readStorage, PANELS_KEY } from '../../state/browser/storage';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../../state/run/loading';
 import { importOrNotify } from '../../state/browser/parts';
@@ -19,13 +18,10 @@ const RACE_SPEED = 1 / 20;
 /** The shortest election timeout, in µs. Nothing happens before it, so a visit without the story starts there. */
 const FIRST_TIMEOUT = 150_000;
 
-export const inStory = signal(false);
-
 export async function playStory(): Promise<void> {
-  inStory.value = false;
+  endIntroduction();
   if (await open(STORY)) return;
-  inStory.value = true;
-  introductionRun.value = runsSeen.peek();
+  beginIntroduction(runsSeen.peek());
   playControls.speedOverride.value = RACE_SPEED;
 }
 
@@ -38,7 +34,7 @@ export function openPage(): void {
   void start(null);
   if (!embedded && !isLink && leavesStage(location.hash)) beginLoadingPlace();
   void (awaitsRun ? importOrNotify : onceRunning)(() => import('./settled')).then((part) =>
-    part ? part.settled(inStory) : endLoadingPlace(),
+    part ? part.settled() : endLoadingPlace(),
   );
 
   if (awaitsRun) return;
@@ -46,7 +42,7 @@ export function openPage(): void {
   if (!embedded && readStorage(PANELS_KEY) === null && location.hash === '') {
     void playStory();
     // The first paint already has the story's layout.
-    inStory.value = true;
+    beginIntroduction();
   } else void openDefault();
 }
 

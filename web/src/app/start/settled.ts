@@ -1,9 +1,10 @@
 /** Start-up work that waits until the cluster runs. */
-import type { Signal } from '@preact/signals';
+import { workbench } from '../../panels/layout/workbench';
+import { beginIntroduction } from '../../state/places/introduction';
 import { cacheForOffline } from '../../panels/page/offline';
 import { syncAddress } from '../../panels/share/address';
 import { isActivityAddress } from '../../panels/share/routes';
-import { workbench } from '../../panels/view';
+import { inStory } from '../../state/places/introduction';
 import { syncSpeedToStorage } from '../../state/run/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../../state/browser/storage';
 import { activities, openLessonBefore } from '../../state/learner/learning';
@@ -38,15 +39,15 @@ const WORKBENCHES = new Map([
 const IN_INTRODUCTION = 'raft-playground.introduction';
 
 /** A reload opens the link in the address, which has the introduction's run but not its words. */
-function resumeIntroduction(inStory: Signal<boolean>): void {
+function resumeIntroduction(): void {
   if (readStorageOnReload(IN_INTRODUCTION) && /^#\d/.test(location.hash)) {
-    inStory.value = true;
+    beginIntroduction();
     if (!prefersStill()) play();
   }
   inStory.subscribe((runs) => writeStorage(IN_INTRODUCTION, runs ? 'yes' : null, 'sessionStorage'));
 }
 
-export async function settled(inStory: Signal<boolean>): Promise<void> {
+export async function settled(): Promise<void> {
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
   await syncAddress(restoresFirst ? restoreActivity : undefined);
@@ -57,7 +58,7 @@ export async function settled(inStory: Signal<boolean>): Promise<void> {
     notices.value = earlierNotices;
   }
   if (embedded) return;
-  resumeIntroduction(inStory);
+  resumeIntroduction();
   syncSpeedToStorage();
   void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
   workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));

@@ -5,13 +5,15 @@ import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import { isDown, replicaName, rowsOf } from '../../engine/protocol/packed';
 import type { Frame } from '../../engine/protocol/protocol';
-import { openDialog } from '../../ui/dialogs';
-import { bottomPanels, shown, view, workbench, settingsOpen } from '../../panels/view';
+import { bottomPanels, shown, view } from '../../panels/layout/open-panels';
+import { workbench } from '../../panels/layout/workbench';
+import { inStory, endIntroduction } from '../../state/places/introduction';
+import { settingsOpen } from '../../state/places/settings-sheet';
+import { showPlace } from '../../ui/dialogs';
 import { textOf, type Sentence } from '../../stage/steps/sentence';
 import { importOrNotify } from '../../state/browser/parts';
 import { act, actions, frame, play, playing, runsSeen, playControls } from '../../state/run/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
-import { inStory } from '../start/opening';
 import css from './story.css?inline';
 import { debuggerPart, programs } from '../../panels/programs';
 import { isFocusFree } from '../../ui/focus';
@@ -31,9 +33,7 @@ function sentenceOf(now: Frame): Sentence {
   return { what: lead, why: rest };
 }
 
-const leave = (): void => void (inStory.value = false);
-
-async function openWorkbench(): Promise<void> {
+async function openOwnRaft(): Promise<void> {
   // The column's content loads first, or it would open blank and then change its width.
   if (await importOrNotify(() => debuggerPart('workbench'))) (await programs())?.openProgram();
 }
@@ -54,10 +54,10 @@ function direct(): () => void {
   const ends = [
     effect(() => void (playControls.speedOverride.value = beat.value.speed)),
     effect(() => {
-      if (choices() !== before) leave();
+      if (choices() !== before) endIntroduction();
     }),
     actions.subscribe((taken) => {
-      if (inStory.peek() && !isReplaying.peek() && !followsStory(taken, frame.peek()!)) leave();
+      if (inStory.peek() && !isReplaying.peek() && !followsStory(taken, frame.peek()!)) endIntroduction();
     }),
   ];
   return () => {
@@ -84,7 +84,7 @@ function nextLine(): Promise<void> {
 /** Ends the story and restarts the crashed replicas. */
 async function finish(then?: () => unknown): Promise<void> {
   const now = frame.peek()!;
-  leave();
+  endIntroduction();
   // Learn and the workbench take the stage's place. In free play, the sentence explains the restarts.
   if (!then) await nextLine();
 
@@ -129,12 +129,12 @@ export function Story() {
         {typeof next === 'number' ? <Crash key={next} row={next} /> : null}
         {next === 'finish' ? (
           <>
-            <Next press={() => finish(() => (openDialog.value = 'lessons'))}>Learn</Next>
-            <button onClick={() => void finish(openWorkbench)}>Write your own Raft</button>
+            <Next press={() => finish(() => showPlace('lessons'))}>Learn</Next>
+            <button onClick={() => void finish(openOwnRaft)}>Write your own Raft</button>
             <button onClick={() => void finish()}>Play freely</button>
           </>
         ) : (
-          <button key="skip" class="quiet" title="Skip the introduction (Esc)" onClick={leave}>
+          <button key="skip" class="quiet" title="Skip the introduction (Esc)" onClick={endIntroduction}>
             Skip
           </button>
         )}

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import guideCss from '../../lessons/card/guide.css?inline';
 import { title } from '../../panels/files/open-text';
-import { hasTourCard } from '../../panels/view';
+import { noteTourCard } from '../../state/places/activity-card';
 import { findActivity } from '../../site/catalog';
 import { ActivityFrame } from '../../site/frame';
 import { narration } from '../../state/run/run';
@@ -26,10 +26,7 @@ addStyles(guideCss);
 addStyles(css);
 
 export function TourCard({ scenarioId }: { scenarioId: string }) {
-  useLayoutEffect(() => {
-    hasTourCard.value = true;
-    return () => void (hasTourCard.value = false);
-  }, []);
+  useLayoutEffect(noteTourCard, []);
 
   const id = tourIdOf(scenarioId);
   const at = tourPosition();

@@ -5,7 +5,7 @@ import { finish } from '../../lessons/state/progress';
 import { openAtStart } from '../../panels/gallery/open-at-start';
 import { storyOf } from '../../panels/gallery/real-bugs';
 import { title } from '../../panels/files/open-text';
-import { presenting } from '../../panels/view';
+import { presenting } from '../../state/places/presenting';
 import { showOnly } from '../../stage/labels/layers';
 import { importOrNotify } from '../../state/browser/parts';
 import { scenarioText } from '../../state/run/run';

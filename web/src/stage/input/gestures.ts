@@ -13,11 +13,20 @@
 import { flightOf, replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { act, pause, play, playing } from '../../state/run/run';
-import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/places/region-editor';
+import { canEditRegions } from '../../state/controls/run-controls';
+import { editRegions, type RegionEditorTarget } from '../../state/places/settings-sheet';
 import { embedded } from '../../state/browser/storage';
 import { importOrNotify } from '../../state/browser/parts';
 import { crownAt, entryAt, pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
-import { hovered, samePick, selected, type Pick } from '../../state/run/selection';
+import {
+  clearSelection,
+  hover,
+  hovered,
+  inspect,
+  samePick,
+  selected,
+  type Pick,
+} from '../../state/run/selection';
 import type { HeldCrown } from './crown';
 import { zoomOf, type Layout, type Point } from '../layout/geometry';
 import type { Links } from '../network/links';
@@ -27,7 +36,7 @@ import { openMenu, tool } from './tool';
 import { heldAt, type Held } from '../messages/held';
 import { linksCrossed } from '../layout/stroke';
 import type { Scene } from '../scene/scene';
-import { scrolledTo } from '../../state/controls/view-choice';
+import { scrolledTo, scrollLogsTo } from '../../state/controls/view-choice';
 
 /** The parts of the stage that gestures work on. */
 export interface GestureTargets {
@@ -162,7 +171,7 @@ export class Gestures {
     const [trays, now] = [this.#targets.layout()?.trays, this.#targets.frame()];
     if (steps === 0 || !trays || trays.hasStubs || !now?.trays) return;
 
-    scrolledTo.value = scrolledStart(now, trays.columns, (scrolledTo.peek() ?? now.trays.first) + steps);
+    scrollLogsTo(scrolledStart(now, trays.columns, (scrolledTo.peek() ?? now.trays.first) + steps));
   }
 
   #down(event: PointerEvent): void {
@@ -251,7 +260,7 @@ export class Gestures {
     const over = replicaAt(layout, point);
     held.home ||= over >= 0 && over === frame.flights[at + FLIGHT.TO];
     gesture.held = held;
-    selected.value = { kind: 'message', id: gesture.id };
+    inspect({ kind: 'message', id: gesture.id });
     this.#targets.hold(held);
   }
 
@@ -275,7 +284,7 @@ export class Gestures {
     if (!held) {
       // Otherwise it would arrive before anyone can press a button beside it.
       pause();
-      selected.value = { kind: 'message', id };
+      inspect({ kind: 'message', id });
       return;
     }
     const done = held.home
@@ -317,8 +326,7 @@ export class Gestures {
       this.#lookAt = null;
       links.light([], 'hovered');
       root.dataset['over'] = '';
-      hovered.value =
-        node && name ? { kind: node.classList.contains('client') ? 'client' : 'replica', name } : null;
+      hover(node && name ? { kind: node.classList.contains('client') ? 'client' : 'replica', name } : null);
       return;
     }
     if (this.#lookAt === null) {
@@ -341,7 +349,7 @@ export class Gestures {
     const entry = id === null && tool.value !== 'cut' ? this.#entryAt(point) : null;
     const pointed = id === null ? entry : ({ kind: 'message', id } as const);
     if (old?.kind === 'operation' || !samePick(old, pointed)) {
-      hovered.value = id === null ? entry : pointedMessage(now.flights, at);
+      hover(id === null ? entry : pointedMessage(now.flights, at));
     }
     const link = !pointed && tool.value !== 'cut' ? linkAt(space, point, REACH.link, links.isDrawn) : null;
     links.light(link ? [link] : [], 'hovered');
@@ -357,11 +365,11 @@ export class Gestures {
     // With a selection, a press beside it only deselects.
     const edited = pressed && !selected.peek() && this.#editableAt(pressed.from);
     const entry = pressed && this.#entryAt(pressed.from);
-    if (entry) selected.value = entry;
+    if (entry) inspect(entry);
     else if (pressed?.link)
       openMenu({ kind: 'link', ends: pressed.link, x: event.clientX, y: event.clientY });
     else if (edited) editRegions(edited);
-    else if (pressed) selected.value = null;
+    else if (pressed) clearSelection();
     else if (node) choose(node);
   }
 
@@ -452,5 +460,5 @@ const pickOf = (node: Element): Pick => ({
 });
 
 function choose(node: Element): void {
-  selected.value = pickOf(node);
+  inspect(pickOf(node));
 }

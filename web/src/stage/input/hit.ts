@@ -12,7 +12,7 @@ import { linkCurve, type Layout, type Point } from '../layout/geometry';
 import { distanceToLane } from '../layout/lane-position';
 import type { LinkTest } from '../network/network';
 import { pathBetween } from '../layout/region-geometry';
-import type { RegionEditorTarget } from '../../state/places/region-editor';
+import type { RegionEditorTarget } from '../../state/places/settings-sheet';
 import type { Hover, Pick } from '../../state/run/selection';
 
 /** How close a pointer must come, in pixels. A finger is less precise than a mouse. */

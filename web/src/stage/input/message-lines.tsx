@@ -10,7 +10,7 @@ import { flightOf } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { act, frame, shownName } from '../../state/run/run';
 import { pointedMessage } from './hit';
-import { hovered, samePick, selected } from '../../state/run/selection';
+import { endHover, hover, hovered, inspect, samePick, selected } from '../../state/run/selection';
 import { sentenceOf } from '../messages/message-names';
 
 /** How many messages are listed around the active one, the earliest due first. */
@@ -89,7 +89,7 @@ export function begin(): void {
 export function end(): void {
   listening.value = false;
   active.value = null;
-  if (hovered.peek()?.kind === 'message') hovered.value = null;
+  if (hovered.peek()?.kind === 'message') endHover();
 }
 
 function refresh(): void {
@@ -110,7 +110,7 @@ function point(id: number | null): void {
   active.value = id;
   const flights = frame.peek()?.flights ?? new Float64Array(0);
   const at = id === null ? -1 : flightOf(flights, id);
-  hovered.value = at < 0 ? null : pointedMessage(flights, at);
+  hover(at < 0 ? null : pointedMessage(flights, at));
 }
 
 export function onKey(event: KeyboardEvent): void {
@@ -130,7 +130,7 @@ export function onKey(event: KeyboardEvent): void {
       if (id === null) break;
       if (samePick(selected.peek(), { kind: 'message', id })) {
         void act({ do: 'deliver', message: id }).then(refresh);
-      } else selected.value = { kind: 'message', id };
+      } else inspect({ kind: 'message', id });
       break;
     case 'Delete':
     case 'Backspace':

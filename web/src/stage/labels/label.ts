@@ -1,6 +1,6 @@
 /** What all labels of the stage have in common, and which of them matter most. */
 
-import type { RegionEditorTarget } from '../../state/places/region-editor';
+import type { RegionEditorTarget } from '../../state/places/settings-sheet';
 import type { Box, Point } from '../layout/geometry';
 import type { Label } from '../layout/label-layout';
 import type { Drawing, Placed } from '../draw/shapes';

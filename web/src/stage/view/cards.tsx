@@ -1,11 +1,12 @@
 /** The labels on the stage: stores, answers, votes, regions and links. `nodes.ts` draws the roles. */
 
 import { computed, effect, useSignalEffect } from '@preact/signals';
-import { canEditRegions, editRegions } from '../../state/places/region-editor';
+import { canEditRegions } from '../../state/controls/run-controls';
+import { editRegions } from '../../state/places/settings-sheet';
+import { showDialog } from '../../ui/dialogs';
 import { frame, playControls } from '../../state/run/run';
 import { embedded } from '../../state/browser/storage';
 import { captionAt } from '../../state/controls/tour';
-import { openDialog } from '../../ui/dialogs';
 import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../labels/stage-labels';
 import { Shapes } from '../draw/svg';
 import { comparisonOf } from '../labels/tray-labels';
@@ -92,12 +93,7 @@ const pictureOf = (card: Card) => (
 
 /** The keyboard reaches the same table through the View menu. */
 const storeOf = (card: Card) => (
-  <g
-    key={card.id}
-    class="stage-card store-card"
-    data-card={card.id}
-    onClick={() => (openDialog.value = 'state')}
-  >
+  <g key={card.id} class="stage-card store-card" data-card={card.id} onClick={() => showDialog('state')}>
     <Shapes {...card} />
     <path class="store-target" d={`M${card.x} ${card.y}h${card.width}v${card.height}h${-card.width}z`} />
   </g>

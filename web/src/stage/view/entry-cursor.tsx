@@ -4,11 +4,11 @@ import { signal } from '@preact/signals';
 import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/protocol/packed';
 import { entry } from '../../state/run/moment';
 import { frame, shownName } from '../../state/run/run';
-import { hovered, selected } from '../../state/run/selection';
+import { endHover, hover, hovered, inspect } from '../../state/run/selection';
 import { holdersOf, entryStatus } from './entry-tip';
 import { clamp } from '../layout/geometry';
 import { stageLayout } from './stage-view';
-import { scrolledTo } from '../../state/controls/view-choice';
+import { scrollLogsTo } from '../../state/controls/view-choice';
 
 const LABEL =
   'Log entries. Left and right move along a log, up and down to another replica, and Enter selects.';
@@ -36,11 +36,11 @@ async function move([rows, entries]: [number, number]): Promise<void> {
   const index = clamp(cursor.index + entries, 1, lastIndexOf(now, row));
   const replica = replicaName(row);
   cursor = { row, index };
-  hovered.value = { kind: 'entry', replica, index };
+  hover({ kind: 'entry', replica, index });
 
   const columns = stageLayout.peek()?.trays?.columns ?? 1;
   const first = clamp(now.trays.first, index - columns + 1, index);
-  if (first !== now.trays.first) scrolledTo.value = first;
+  if (first !== now.trays.first) scrollLogsTo(first);
 
   const found = await entry(replica, index);
   const state = entryStatus(now, row, index);
@@ -50,7 +50,7 @@ async function move([rows, entries]: [number, number]): Promise<void> {
 
 function onKeyDown(event: KeyboardEvent): void {
   if (event.key === 'Escape' && hovered.peek()) {
-    hovered.value = null;
+    endHover();
     event.stopPropagation();
   }
 
@@ -60,7 +60,7 @@ function onKeyDown(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopPropagation();
   void move(step ?? [0, 0]);
-  if (!step) selected.value = { kind: 'entry', replica: replicaName(cursor.row), index: cursor.index };
+  if (!step) inspect({ kind: 'entry', replica: replicaName(cursor.row), index: cursor.index });
 }
 
 export function EntryCursor() {
@@ -73,7 +73,7 @@ export function EntryCursor() {
       tabIndex={0}
       aria-label={LABEL}
       onKeyDown={onKeyDown}
-      onBlur={() => (hovered.value = null)}
+      onBlur={endHover}
     >
       <p class="unseen" aria-live="polite">
         {spoken}

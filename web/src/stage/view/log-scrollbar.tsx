@@ -1,7 +1,7 @@
 /** The scrollbar below a table whose logs are longer than its rows. */
 
 import { changedFrame } from '../../state/run/paced-frame';
-import { scrolledTo } from '../../state/controls/view-choice';
+import { scrolledTo, scrollLogsTo } from '../../state/controls/view-choice';
 import { scrollbarBox, scrolledStart, lastStart } from '../layout/log-window';
 import { stageLayout } from './stage-view';
 
@@ -33,7 +33,7 @@ export function LogScrollbar() {
       value={first}
       style={{ left: `${x}px`, top: `${y + height / 2}px`, width: `${width}px`, '--thumb': `${thumb}px` }}
       onInput={({ currentTarget }) => {
-        scrolledTo.value = scrolledStart(changedFrame.peek()!, columns, Number(currentTarget.value));
+        scrollLogsTo(scrolledStart(changedFrame.peek()!, columns, Number(currentTarget.value)));
       }}
     />
   );

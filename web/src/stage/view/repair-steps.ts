@@ -9,7 +9,7 @@ import { replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/run/moment';
 import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run/run';
-import { hovered, selected } from '../../state/run/selection';
+import { endHover, hover, hovered, selected } from '../../state/run/selection';
 import type { RepairPart } from '../labels/facts';
 import { stageLayout } from './stage-view';
 
@@ -112,7 +112,7 @@ export function previousRepairStep(): Promise<void> {
 }
 
 export function endRepairSteps(): void {
-  if (walk.peek() && hovered.peek()?.kind === 'message') hovered.value = null;
+  if (walk.peek() && hovered.peek()?.kind === 'message') endHover();
   walk.value = null;
 }
 
@@ -127,8 +127,7 @@ function moving(move: () => Promise<void>): Promise<void> {
       const follower = walk.peek()?.follower;
       const message = follower === undefined ? undefined : messageOf(follower);
       // On a small stage, the name of the message would end up behind the circles.
-      if (message && (stageLayout.peek()?.radius ?? 0) >= 27)
-        hovered.value = { kind: 'message', id: message.id };
+      if (message && (stageLayout.peek()?.radius ?? 0) >= 27) hover({ kind: 'message', id: message.id });
     } finally {
       isMoving.value = false;
     }

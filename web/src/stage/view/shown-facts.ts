@@ -12,7 +12,7 @@ import { logNotes, type LogNotes } from '../labels/log-notes';
 import { stageChoice } from '../labels/layers';
 import { repairFocus } from './repair-steps';
 import { hasTypeface } from './typeface';
-import { comparedIndex, showsMarkers, wantedView } from '../../state/controls/view-choice';
+import { comparedIndex, compareLogsAt, showsMarkers, wantedView } from '../../state/controls/view-choice';
 
 /** The seats of the commit or the win that is being told. */
 export const fullSeats = signal<FullSeats | undefined>(undefined);
@@ -29,6 +29,12 @@ export interface Told {
 
 /** Undefined unless the pace is guided, whether the run plays or not. */
 export const told = signal<Told | undefined>(undefined);
+
+/** The guide calls this for each frame. An unchanged step redraws nothing. */
+export function tellStep(about: Told | undefined, seats: FullSeats | undefined): void {
+  if (JSON.stringify(about) !== JSON.stringify(told.peek())) told.value = about;
+  fullSeats.value = seats;
+}
 
 /** Whether the reader has to predict how the run on screen goes on. */
 export const awaitsPrediction = computed(
@@ -91,6 +97,5 @@ export const shownNotes = computed(() => (JSON.parse(written.value) as [LogNotes
 // Stepping through a repair lines up the logs at the compared entry.
 effect(() => {
   const focus = repairFocus.value;
-  comparedIndex.value =
-    focus && (shownNotes.value.rows[focus.follower]?.repair?.index ?? comparedIndex.peek() ?? 0);
+  compareLogsAt(focus && (shownNotes.value.rows[focus.follower]?.repair?.index ?? comparedIndex.peek() ?? 0));
 });

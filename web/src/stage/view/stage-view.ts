@@ -8,7 +8,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { carries, replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run/run';
-import { hovered, selected, trayWindow, type Hover } from '../../state/run/selection';
+import { hovered, selected, watchEntries, type Hover } from '../../state/run/selection';
 import type { PlacedLabels, ShownStage } from '../labels/stage-labels';
 import type { FactOptions } from '../labels/facts';
 import { sceneOf } from '../replicas/frame-scene';
@@ -347,9 +347,7 @@ function watchTrays(): void {
   const count = stageLayout.value?.trays?.columns ?? 1;
   const compared = comparedIndex.value;
   const first = scrolledTo.value ?? (compared === null ? undefined : startAround(compared, count));
-
-  const old = trayWindow.peek();
-  if (count !== old?.count || first !== old.first) trayWindow.value = { count, first };
+  watchEntries(first, count);
 }
 
 /** The first index of a window that shows an entry and a few after it. */

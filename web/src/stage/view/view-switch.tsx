@@ -5,7 +5,7 @@ import type { Item } from '../../ui/menu';
 import { endRepairSteps } from './repair-steps';
 import type { View } from '../layout/trays';
 import { stageLayout } from './stage-view';
-import { chosenView, showsMarkers } from '../../state/controls/view-choice';
+import { chooseView, hideMarkers, showMarkers, showsMarkers } from '../../state/controls/view-choice';
 
 const VIEWS = {
   ring: { name: 'Ring', icon: 'M8 2 14 6.5 11.7 13.5H4.3L2 6.5z' },
@@ -16,7 +16,7 @@ const shownView = (): View => stageLayout.value?.trays?.view ?? 'ring';
 
 function choose(view: View): void {
   if (view === 'ring') endRepairSteps();
-  chosenView.value = view;
+  chooseView(view);
   if (shownView() !== view) notifyAboutMoment('A table needs logs, and room for a row for each replica.');
 }
 
@@ -30,7 +30,8 @@ export function markersItem(): Item {
   const on = showsMarkers.value && shownView() === 'table';
   const run = (): void => {
     choose('table');
-    showsMarkers.value = !on;
+    if (on) hideMarkers();
+    else showMarkers();
   };
   return { text: 'Index markers', on, run };
 }

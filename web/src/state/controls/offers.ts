@@ -21,7 +21,7 @@ import {
   type SettingsChange,
 } from '../../engine/protocol/protocol';
 import { act, can, notifyAboutMoment } from '../run/run';
-import { question } from '../run/selection';
+import { askWhy } from '../run/selection';
 import { changeMembers } from './members';
 import { signal } from '@preact/signals';
 
@@ -37,11 +37,18 @@ export interface Offer {
 export const isOffered = ({ does }: Offer): boolean => can('do' in does ? does.do : 'explain');
 
 /** The limits of the exercise on the stage. Each function gives the reason, or undefined for what is allowed. */
-export const forbids = signal<{
+interface Forbids {
   action(action: Action): string | undefined;
   /** For controls that lead to an action of one of these kinds. */
   kinds(...kinds: Action['do'][]): string | undefined;
-} | null>(null);
+}
+
+/** Null without an exercise. */
+export const forbids = signal<Forbids | null>(null);
+
+export function forbidOffers(limits: Forbids | null): void {
+  forbids.value = limits;
+}
 
 /** Why an offer is disabled, if it is. */
 export const whyNot = ({ does, not }: Offer): string | undefined =>
@@ -50,7 +57,7 @@ export const whyNot = ({ does, not }: Offer): string | undefined =>
 /** A disabled offer gives its reason, since touch screens have no tooltips. `act` does so for an exercise's limits. */
 export function take({ does, not }: Offer): void {
   if (not) notifyAboutMoment(not);
-  else if (!('do' in does)) question.value = does;
+  else if (!('do' in does)) askWhy(does);
   else if (isMemberChange(does)) void takeMemberChange(does);
   else void act(does);
 }

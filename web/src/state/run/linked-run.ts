@@ -4,7 +4,7 @@ import type { RunMoment } from '../../engine/run/branches';
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import type { MachineRecord } from '../../engine/protocol/machine';
 import type { Stamped } from '../../engine/protocol/protocol';
-import { actions, changes, frame, isFromMachine, isReopening, runsSeen } from './run';
+import { actions, changes, frame, isReopening, noteMachineOrigin, runsSeen } from './run';
 
 export interface LinkedRun {
   actions: Stamped[];
@@ -81,7 +81,9 @@ export const timedOutRequests = computed(() =>
 );
 
 /** What the link's test has recorded of its machine, with the answer to each request. */
-export const linkMachine = signal<(MachineRecord & { answers: ReadonlyMap<number, string> }) | null>(null);
+type LinkMachine = MachineRecord & { answers: ReadonlyMap<number, string> };
+
+export const linkMachine = signal<LinkMachine | null>(null);
 
 /** The page cannot run that machine, so the record holds only while the run is the test's. */
 export const machineRecord = computed(() => (isLinkUnchanged.value ? linkMachine.value : null));
@@ -89,11 +91,23 @@ export const machineRecord = computed(() => (isLinkUnchanged.value ? linkMachine
 runsSeen.subscribe(() => {
   linkFailure.value = null;
   linkMachine.value = null;
-  if (isReopening.peek()) return;
-
-  linkedRun.value = null;
-  isFromMachine.value = false;
+  if (!isReopening.peek()) linkedRun.value = null;
 });
+
+/** Call this after the link's run has opened, since opening a run forgets the link before it. */
+export function noteLinkedRun(link: LinkedRun | null): void {
+  linkedRun.value = link;
+}
+
+export function showLinkFailure(failure: LinkFailure | null): void {
+  linkFailure.value = failure;
+}
+
+/** A link can come from a test with its own machine, and still have no usable record of it. */
+export function noteLinkMachine(isFromMachine: boolean, record: LinkMachine | null): void {
+  noteMachineOrigin(isFromMachine);
+  linkMachine.value = record;
+}
 
 /** The moment at which a link has arrived. The reader has seen nothing of what led there. */
 const arrival = signal<(RunMoment & { recording: number }) | null>(null);

@@ -9,7 +9,7 @@ import { prefersStill } from '../browser/motion';
 import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remedy } from '../browser/notices';
 import { importOrNotify } from '../browser/parts';
 import { FIRST_SCENARIO, isDemonstration } from './scenarios';
-import { question, selected, watched } from './selection';
+import { clearSelection, closeAnswer, watched } from './selection';
 import { PlayControls } from './play-controls';
 import { storyOf } from './variations';
 
@@ -51,6 +51,12 @@ export const beganAsStory = (): boolean =>
 /** The time of the last scripted action of the lesson on the stage, in µs; 0 without a lesson. */
 export const lessonScriptEnd = signal(0);
 
+/** An action before `endsAt` ends the lesson's script. Returns the function to call when the lesson leaves the stage. */
+export function noteLessonScript(endsAt: number): () => void {
+  lessonScriptEnd.value = endsAt;
+  return () => void (lessonScriptEnd.value = 0);
+}
+
 /** Whether the person has to find out which rules the run on screen follows. */
 export const hidesRules = computed(() => secrets.value.includes(scenarioText.value ?? ''));
 
@@ -84,6 +90,10 @@ export const playback = signal<Player | null>(null);
 
 /** Whether the run has come from a link of a test with its own state machine. */
 export const isFromMachine = signal(false);
+
+export function noteMachineOrigin(isFromTest: boolean): void {
+  isFromMachine.value = isFromTest;
+}
 
 /** Such a run has no store. A saved scenario shows that only by its calls. */
 export const hasOwnMachine = computed(
@@ -426,8 +436,9 @@ function begin(
     isReopening.value = isSameRun;
     changes.value += 1;
     runsSeen.value += 1;
-    selected.value = null;
-    question.value = null;
+    clearSelection();
+    closeAnswer();
+    if (!isSameRun) isFromMachine.value = false;
     scenarioText.value = text;
     playback.value = player;
     settings.value = opened.settings;
@@ -442,6 +453,35 @@ function begin(
   void ask({ type: 'watch', watch: watched.value });
   if (prefersStill()) pause();
   else play();
+}
+
+/**
+ * Returns a function that brings the run on the stage back after a playback. The engine keeps its run meanwhile, so
+ * only the page's state has to be saved.
+ */
+export function setRunAside(): () => void {
+  const [player, text, wasPlaying] = [playback.peek(), scenarioText.peek(), playing.peek()];
+  const saved = { settings: settings.peek(), actions: actions.peek(), frame: frame.peek() };
+
+  return () => {
+    batch(() => {
+      changes.value += 1;
+      runsSeen.value += 1;
+      playback.value = player;
+      scenarioText.value = text;
+      settings.value = saved.settings;
+      actions.value = saved.actions;
+      frame.value = saved.frame;
+    });
+    void ask({ type: 'watch', watch: watched.peek() });
+    if (wasPlaying) play();
+  };
+}
+
+/** Shows the playback on the stage again, after its player has been told to read the events in another way. */
+export function noteReinterpretation(): void {
+  changes.value += 1;
+  void ask({ type: 'watch', watch: watched.peek() });
 }
 
 /** Draws the moment at which a seek has stopped early. */
