@@ -42,6 +42,26 @@ const ORDERED = {
       ...['painter', 'input', 'view', 'export', 'steps', 'guide'],
     ],
   },
+  panels: {
+    map: '../crate/ARCHITECTURE.md',
+    folders: [
+      ...['layout', TOP, 'page', 'expression', 'find', 'events', 'machine', 'why', 'settings', 'regions'],
+      ...[
+        'controls',
+        'share',
+        'members',
+        'client',
+        'inspector',
+        'tasks',
+        'zips',
+        'sources',
+        'history',
+        'files',
+      ],
+      ...['grader', 'compare', 'gallery', 'timeline', 'presenter'],
+    ],
+    top: ['view', 'programs'],
+  },
   puzzles: {
     map: '../crate/ARCHITECTURE.md',
     folders: ['logs', 'figure', 'practice', 'repair', 'draw', 'exam', TOP],
@@ -57,7 +77,7 @@ const ORDERED = {
   },
   app: {
     map: '../crate/ARCHITECTURE.md',
-    folders: ['start', 'tour', 'linked-run', 'story', 'stage-area', 'screen-reader', 'page'],
+    folders: ['routes', 'start', 'tour', 'linked-run', 'story', 'stage-area', 'screen-reader', 'page'],
   },
 };
 

@@ -1,7 +1,7 @@
 /** Beside a person's code, another run would pass for a run of that code. So the stage is empty until the code runs. */
 import { batch, effect, signal, untracked } from '@preact/signals';
 import type { Player } from '../../src/engine/playback/player';
-import { openText } from '../../src/panels/files/open-text';
+import { openText } from '../../src/state/run/open-text';
 import { isStageEmpty } from '../../src/panels/view';
 import { playerOf } from '../../src/state/run/playback';
 import {

@@ -3,7 +3,7 @@ import { escaped } from '../files/xml';
 import { readPalette, type Palette } from '../stage/draw/palette';
 import { regionOf } from '../stage/replicas/replica-words';
 import { settings, shownName } from '../state/run/run';
-import { title } from '../panels/files/open-text';
+import { title } from '../state/run/open-text';
 import type { Document } from '../ui/download';
 import { AXIS, drawAxis, drawRows } from './draw';
 import { drawing } from './view';

@@ -1,7 +1,7 @@
 /** The link that opens an embed's current run in the full page. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { title } from '../panels/files/open-text';
+import { title } from '../state/run/open-text';
 import { runOnScreen, whyNotShareable } from '../panels/share/on-screen';
 import { fragmentOf } from '../share/link';
 import { actionsShown, changes, frame, playing } from '../state/run/run';

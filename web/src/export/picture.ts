@@ -8,7 +8,7 @@ import type { Frame } from '../engine/protocol/protocol';
 import { frame, settings } from '../state/run/run';
 import { download, renderPng, fileName } from '../ui/download';
 import { ms } from '../ui/format';
-import { title } from '../panels/files/open-text';
+import { title } from '../state/run/open-text';
 
 /** The size and colours of the stage on the page, which exports copy. */
 export function stageOnPage(): { size: { width: number; height: number }; palette: Palette } | null {

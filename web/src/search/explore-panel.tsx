@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { CoreWorker } from '../engine/jobs/core-client';
 import type { Bounds, ExploreChoices, ExploreFault, ExploreReport } from '../engine/pkg/raft_playground.js';
-import { openText } from '../panels/files/open-text';
+import { openText } from '../state/run/open-text';
 import { WhatIfLink } from '../panels/settings/what-if-link';
 import { copyLink } from '../panels/share/copy-link';
 import benchCss from '../panels/page/workbench.css?inline';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { addStyles } from '../add-styles';
 import { CoreWorker } from '../engine/jobs/core-client';
 import type { HostFaultKind } from '../engine/pkg/raft_playground.js';
-import { openText } from '../panels/files/open-text';
+import { openText } from '../state/run/open-text';
 import { Select } from '../ui/select';
 import { copyLink } from '../panels/share/copy-link';
 import css from '../panels/page/workbench.css?inline';

@@ -19,7 +19,7 @@ import { highlightLinked } from '../../panels/events/highlight';
 import { takeBufferedKeys } from '../start/early-keys';
 import { onFocus, onKey } from './keys';
 import { Place } from './place';
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { keepFocus } from '../../ui/focus';
 import { submitFormsInSandbox } from '../../ui/sandboxed-forms';
 import { speakSteps } from '../screen-reader/spoken-steps';

@@ -5,7 +5,7 @@ import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { Menu, type Item } from '../../ui/menu';
 import { openCompare } from '../../panels/compare/load';
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { openStageLogs } from '../../puzzles/draw/open';
 import { mayHaveProgress } from '../../site/returning-learner';
 import { markersItem, tableItem, ViewSwitch } from '../../stage/view/view-switch';

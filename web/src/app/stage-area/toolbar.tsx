@@ -31,7 +31,7 @@ import { OperatorMenu } from '../../panels/members/operator-menu';
 
 /** The introduction has no field. Meanwhile, an empty box keeps the menus in their places. */
 const CommandField = onDemand(
-  () => import('../../panels/command/field').then((m) => m.CommandField),
+  () => import('../../panels/client/command-field').then((m) => m.CommandField),
   importOrNotify,
   () => <div class="command compact" />,
 );

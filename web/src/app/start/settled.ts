@@ -3,7 +3,7 @@ import { workbench } from '../../panels/layout/workbench';
 import { beginIntroduction } from '../../state/places/introduction';
 import { cacheForOffline } from '../../panels/page/offline';
 import { syncAddress } from '../../panels/share/address';
-import { isActivityAddress } from '../../panels/share/routes';
+import { isActivityAddress, openView, routeOf } from '../routes/routes';
 import { inStory } from '../../state/places/introduction';
 import { syncSpeedToStorage } from '../../state/run/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../../state/browser/storage';
@@ -50,7 +50,7 @@ function resumeIntroduction(): void {
 export async function settled(): Promise<void> {
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
-  await syncAddress(restoresFirst ? restoreActivity : undefined);
+  await syncAddress({ routeOf, isActivityAddress, openView }, restoresFirst ? restoreActivity : undefined);
   if (frame.peek() === null) {
     // The link was refused. Opening a run clears errors, but this one explains why it is another run.
     const earlierNotices = notices.peek();

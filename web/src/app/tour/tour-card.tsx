@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import guideCss from '../../lessons/card/guide.css?inline';
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { noteTourCard } from '../../state/places/activity-card';
 import { findActivity } from '../../site/catalog';
 import { ActivityFrame } from '../../site/frame';

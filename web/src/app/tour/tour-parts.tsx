@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Passage, RealStory } from '../../panels/gallery/real-bugs';
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { shown } from '../../panels/layout/open-panels';
 import { workbench } from '../../panels/layout/workbench';
 import { room } from '../../state/browser/screen-size';

@@ -4,7 +4,7 @@ import { addStyles } from '../../add-styles';
 import { finish } from '../../lessons/state/progress';
 import { openAtStart } from '../../panels/gallery/open-at-start';
 import { storyOf } from '../../panels/gallery/real-bugs';
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { presenting } from '../../state/places/presenting';
 import { showOnly } from '../../stage/labels/layers';
 import { importOrNotify } from '../../state/browser/parts';

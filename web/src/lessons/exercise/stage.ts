@@ -1,7 +1,7 @@
 /** The current exercise's run: its scenario, and where the student is in it. */
 import { computed, effect, signal } from '@preact/signals';
 import type { BadInput, Stamped } from '../../engine/protocol/protocol';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { actions, frame, play, playing } from '../../state/run/run';
 import { objectIn } from '../../state/browser/saved-work';
 import type { ExerciseDraft } from '../answers/exercise-draft';

@@ -1,7 +1,7 @@
 /** Plays a lesson's task on the stage, and stops at the moment that shows its result. */
 import { computed, effect, signal } from '@preact/signals';
 import { rowOf } from '../../engine/protocol/packed';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import {
   endRepairSteps,
   isRepaired,

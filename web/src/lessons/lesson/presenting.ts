@@ -1,6 +1,6 @@
 /** Presents a lesson: its text stands beside the stage, and a clicker steps through it. */
 import { computed, effect, signal, untracked } from '@preact/signals';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { showGuide, turnLesson, wantsGuide } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';
 import { notifyAboutMoment } from '../../state/run/run';

@@ -1,7 +1,7 @@
 /** Manages a teacher's own task while it is open: its run's start and end, the best run, and its answer keys. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { AnswerKeys, Done } from '../../engine/protocol/exercise-protocol';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { showGuide, turnLesson } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';
 import { endsAtQuestions } from '../../state/run/limits';

@@ -2,7 +2,7 @@
 import { batch, signal } from '@preact/signals';
 import type { ForWhom, OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { clearForm } from '../../panels/client/next-request';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { openDialog } from '../../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';

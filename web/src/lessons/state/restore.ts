@@ -1,7 +1,7 @@
 /** Saves the current lesson or exercise when the page closes, and restores it after a reload. */
 import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { alignWith } from '../../panels/share/opening';
 import type { SharedMoment } from '../../share/shared-run';
 import { storeOpenLesson } from '../../state/learner/learning';

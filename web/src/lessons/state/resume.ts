@@ -2,7 +2,7 @@
 import { batch, effect, signal } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { openDialog } from '../../ui/dialogs';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { closeAllPanels, presenting, view, workbench } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
 import { actions, frame, type At } from '../../state/run/run';

@@ -4,7 +4,7 @@ import { isError } from '../../engine/protocol/machine';
 import type { AnswerView, Frame } from '../../engine/protocol/protocol';
 import { addStyles } from '../../add-styles';
 import css from './answers.css?inline';
-import { AskWhy } from '../inspector/parts';
+import { AskWhy } from '../why/ask-why';
 import { duration } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
 import { machineRecord } from '../../state/run/linked-run';

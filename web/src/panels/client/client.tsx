@@ -7,7 +7,7 @@ import { openDialog } from '../../ui/dialogs';
 import { onDemand } from '../../ui/on-demand';
 import { LatestAnswers } from './answers';
 import css from './client.css?inline';
-import { CommandField } from '../command/field';
+import { CommandField } from './command-field';
 import { WorkloadFields } from '../controls/workload-fields';
 import { OperatorMenu } from '../members/operator-menu';
 import { ProgramForm } from './program-form';

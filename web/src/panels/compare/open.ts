@@ -6,7 +6,7 @@ import { leaveActivity } from '../../state/learner/learning';
 import { notifyError } from '../../state/browser/notices';
 import { changes, runsSeen } from '../../state/run/run';
 import type { Experiment } from '../../state/run/scenario-list';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 import { closeAllPanels, hasTask, room, workbench } from '../view';
 import { fragmentNow } from './export';
 import { Panel } from './panel';

@@ -13,7 +13,7 @@ import { notify } from '../../state/browser/notices';
 import { revisionIn } from '../../engine/run/revision';
 import { actions, changes, play, playback, scenarioText, type At } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 import { restoreRun, saveRun, withScenario, type SavedRun } from '../share/saved-run';
 import { runHistory } from '../share/address';
 import { hasOwnSettings } from '../settings/start-over';

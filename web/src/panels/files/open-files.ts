@@ -15,14 +15,12 @@ import { filesForTeach } from '../../state/places/teach-part';
 import { runsSeen } from '../../state/run/run';
 import { openDialog, openPlace } from '../../ui/dialogs';
 import { openAssignmentFile, openExerciseFile } from '../tasks/assignment';
-import { LARGEST, openText } from './open-text';
+import { LARGEST, openText } from '../../state/run/open-text';
 import { openProgress } from '../../state/learner/progress-file';
 import { submissions, type SubmittedFile } from './own-submission';
 import { programs } from '../programs';
 import { openShared } from '../share/opening';
-
-/** The max number of broken files listed in one notice. */
-const MAX_ERRORS_SHOWN = 5;
+import { notifyErrors, withZipsOpened } from '../zips/open-zips';
 
 /** The last file stays on the stage. Errors come at the end, since each opened file dismisses notices. */
 export async function openFiles(
@@ -84,24 +82,6 @@ function tookSalt(files: readonly File[]): boolean {
   filesForTeach.value = files;
   openDialog.value = 'teach';
   return true;
-}
-
-async function withZipsOpened(files: readonly File[], wrong: string[]): Promise<readonly File[]> {
-  if (!files.some(({ name }) => isZipName(name))) return files;
-  return (await (await importOrNotify(() => import('./unzipped')))?.unzipped(files, wrong)) ?? [];
-}
-
-export async function openAsLogs(given: readonly File[]): Promise<void> {
-  const wrong: string[] = [];
-  const files = await withZipsOpened(given, wrong);
-  if (files.length > 0) await (await importOrNotify(() => import('../sources/open')))?.openElsewhere(files);
-  notifyErrors(wrong);
-}
-
-function notifyErrors(wrong: readonly string[]): void {
-  if (wrong.length === 0) return;
-  const more = wrong.length > MAX_ERRORS_SHOWN ? `; and ${wrong.length - MAX_ERRORS_SHOWN} more` : '';
-  notify(wrong.slice(0, MAX_ERRORS_SHOWN).join('; ') + more, 'bad');
 }
 
 async function openFile(file: File): Promise<boolean> {

@@ -2,7 +2,7 @@ import { importOrNotify } from '../../state/browser/parts';
 import type { Bundled } from '../../state/run/scenario-list';
 import { embedded } from '../../state/browser/storage';
 import { closeCompare, comparePanel } from '../compare/load';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 import { closeAllPanels } from '../view';
 
 /** Opens a scenario paused at its start, with only the logs or its comparison beside it. `onLoaded` runs first, unless the file cannot be fetched. */

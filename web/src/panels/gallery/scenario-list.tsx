@@ -5,7 +5,7 @@ import { ownTests } from '../../state/learner/own-tests';
 import { importOrNotify } from '../../state/browser/parts';
 import { bundledScenarios } from '../../state/run/scenarios';
 import { openDialog } from '../../ui/dialogs';
-import { title as current, openText } from '../files/open-text';
+import { title as current, openText } from '../../state/run/open-text';
 
 export const CS3700_TESTS = 'Course tests';
 

@@ -4,7 +4,7 @@ import { textOf } from '../../files/decoded';
 import { add, type Cs3700Test } from '../../state/controls/grader';
 import { ScopedNotices } from '../../state/browser/notices';
 import { storeSharedTest, removeTest } from '../../state/learner/own-tests';
-import { LARGEST } from '../files/open-text';
+import { LARGEST } from '../../state/run/open-text';
 
 export const refused = signal<string | null>(null);
 

@@ -6,7 +6,7 @@ import type { Finding } from '../../grading/tally';
 import { GRADER_SPEED } from '../../state/run/play-controls';
 import { openDialog } from '../../ui/dialogs';
 import { ms } from '../../ui/format';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 
 /** How long before the failure the run opens, in µs: a few hops of the grader's network. */
 const BEFORE = 500;

@@ -15,9 +15,10 @@ import { majority } from '../../state/controls/roles';
 import { rulesOff } from '../../state/controls/rules-off';
 import { hidesRules, settings } from '../../state/run/run';
 import { count, plural } from '../../ui/format';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 import { changedFrame } from '../../state/run/paced-frame';
-import { AskWhy, Facts, Named } from './parts';
+import { AskWhy } from '../why/ask-why';
+import { Facts, Named } from './parts';
 import { DEFENSES, defensesOff } from '../../state/controls/defenses';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 

@@ -1,9 +1,8 @@
 /** Components shared by the inspector's overview and cards. */
 import type { ComponentChildren } from 'preact';
-import { question, selected, type Pick } from '../../state/run/selection';
-import type { Question } from '../../engine/protocol/protocol';
+import { selected, type Pick } from '../../state/run/selection';
 import { isOffered, take, whyNot, type Offer } from '../../state/controls/offers';
-import { can, shownName } from '../../state/run/run';
+import { shownName } from '../../state/run/run';
 import { colours } from '../../ui/format';
 
 /** A list of names and values. A missing value shows as "none". */
@@ -36,16 +35,6 @@ export function Named({ name }: { name: string }) {
     <Go to={name.startsWith('C') ? { kind: 'client', name } : { kind: 'replica', name }}>
       {shownName(name)}
     </Go>
-  );
-}
-
-/** An inline "Why?" link, or a button with its own label. The answer appears in the inspector. */
-export function AskWhy({ about, button }: { about: Question; button?: string }) {
-  if (!can('explain')) return null;
-  return (
-    <button class={button ? '' : 'go'} onClick={() => (question.value = about)}>
-      {button ?? 'Why?'}
-    </button>
   );
 }
 

@@ -8,7 +8,7 @@ import { download, renderPng, fileName, type Document } from '../../ui/download'
 import { closeBottomPanel } from '../view';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 
 addStyles(css);
 

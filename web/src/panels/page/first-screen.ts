@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { playing } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
-import { hasReaderActed } from '../share/opening-run';
+import { hasReaderActed } from './opening-run';
 import { timeTools } from '../view';
 
 /** Free play's first screen stays calm. Some buttons appear only with the first pause or action. */

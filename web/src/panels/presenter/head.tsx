@@ -1,6 +1,6 @@
 /** The title of the run, for the audience. */
 import type { ComponentChildren } from 'preact';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 
 export function PresenterHead({ children }: { children: ComponentChildren }) {
   return (

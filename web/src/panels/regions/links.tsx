@@ -7,7 +7,7 @@ import { act, settings } from '../../state/run/run';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { LatencyField, roundTrip } from './latency-field';
-import { isSameLink, linkBetween, regionOf, type Ends, type Link } from './layout-edits';
+import { isSameLink, linkBetween, regionOf, type Ends, type Link } from '../settings/layout-edits';
 import { Row } from './row';
 
 export function Links({ layout }: { layout: Layout }) {

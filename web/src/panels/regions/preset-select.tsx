@@ -1,7 +1,7 @@
 import { layoutKeys } from '../../engine/protocol/regions';
 import { act, settings } from '../../state/run/run';
 import { Select } from '../../ui/select';
-import { NO_LAYOUT } from './layout-edits';
+import { NO_LAYOUT } from '../settings/layout-edits';
 import { matches, presetsFor } from './presets';
 
 const CUSTOM = 'Custom';

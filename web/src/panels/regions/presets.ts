@@ -1,7 +1,7 @@
 /** Common ways to place a cluster, for any number of replicas. All times are one way, in ms. */
 import { clientNames, replicaNames } from '../../engine/protocol/packed';
 import type { Layout } from '../../engine/protocol/protocol';
-import { linkBetween, NO_LAYOUT, regionOf, type Link } from './layout-edits';
+import { linkBetween, NO_LAYOUT, regionOf, type Link } from '../settings/layout-edits';
 
 type Latency = [number, number];
 

@@ -9,7 +9,7 @@ import { act, settings } from '../../state/run/run';
 import { Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';
 import { Select } from '../../ui/select';
-import { regionOf, replicasOf, withoutRegion, type Region } from './layout-edits';
+import { regionOf, replicasOf, withoutRegion, type Region } from '../settings/layout-edits';
 import { withRegion } from './presets';
 import { Row } from './row';
 

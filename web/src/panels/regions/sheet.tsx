@@ -4,7 +4,7 @@ import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { TimingWarning } from '../settings/timing-warning';
 import { settingsOpen } from '../view';
-import { NO_LAYOUT } from './layout-edits';
+import { NO_LAYOUT } from '../settings/layout-edits';
 import { Links } from './links';
 import { PresetSelect } from './preset-select';
 import { Placement, Regions } from './regions';

@@ -5,7 +5,7 @@ import { clientNames, replicaNames, rowOf } from '../../engine/protocol/packed';
 import type { Settings } from '../../engine/protocol/protocol';
 import { isFreePlay } from '../../state/run/scenarios';
 import { noteVariation } from '../../state/controls/story';
-import { NO_LAYOUT, withMembers } from '../regions/layout-edits';
+import { NO_LAYOUT, withMembers } from './layout-edits';
 
 export interface Cluster {
   replicas: number;

@@ -1,5 +1,5 @@
 /** Connects the `RunHistory` to the browser's address bar and history, and to the page. */
-import { effect } from '@preact/signals';
+import { effect, type ReadonlySignal } from '@preact/signals';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
 import {
   embedded,
@@ -18,14 +18,13 @@ import { changes, frame, playing, replacementsDone, runsSeen, watchReplacements 
 import { FREE_PLAY } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
 import { openDialog } from '../../ui/dialogs';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 import { restoreRun, saveRun, type SavedRun } from './saved-run';
 import { bottomPanels, view, workbench } from '../view';
 import { runOnScreen, whyNotShareable } from './on-screen';
-import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';
+import { isOpeningRunUntouched, noteOpeningRun } from '../page/opening-run';
 import { openShared, showLikeLink } from './opening';
 import { runsInText, textOfRuns } from './own-runs';
-import { isActivityAddress, openView, routeOf } from './routes';
 import { RunHistory, type Browser, type HistoryEntry, type Page } from './run-history';
 
 /** Min real ms between URL updates. Browsers limit the rate, and a playing run outdates the URL anyway. */
@@ -37,6 +36,19 @@ const COVERED_RUN = 'raft-playground.covered-run';
 /** The sessionStorage key of the runs that the reader has left. */
 const LEFT_RUNS = 'raft-playground.left-runs';
 
+/** The addresses that open something other than a shared run. The app knows them, because they lead to every part. */
+export interface Routes {
+  /** A function that opens the fragment; null if no route matches it. */
+  routeOf(fragment: string): ((cancel: AbortSignal) => unknown) | null;
+  /** Whether the fragment opens a lesson or an exercise. */
+  isActivityAddress(fragment: string): boolean;
+  /** The view that covers the stage; null if there is none. */
+  openView: ReadonlySignal<{ name: string; address: string } | null>;
+}
+
+/** Set by `syncAddress`, before anything reads or writes the address. */
+let routes: Routes;
+
 const browser: Browser = {
   current() {
     // Early releases wrote a text.
@@ -45,7 +57,7 @@ const browser: Browser = {
   },
 
   write(how, state, fragment) {
-    const isCovered = routeOf(fragment) !== null;
+    const isCovered = routes.routeOf(fragment) !== null;
     writeStorage(COVERED_RUN, isCovered ? runHistory.link : null, 'sessionStorage');
 
     const old = history.state as HistoryEntry | null;
@@ -70,14 +82,14 @@ let lastWritten: HistoryEntry | undefined;
 
 const page: Page = {
   kindOf(fragment) {
-    if (isActivityAddress(fragment)) return 'activity';
-    if (routeOf(fragment)) return 'route';
+    if (routes.isActivityAddress(fragment)) return 'activity';
+    if (routes.routeOf(fragment)) return 'route';
     return isLink(fragment) ? 'link' : 'none';
   },
 
   cover() {
     const isActivity = activityOnStage.peek() !== null;
-    const shown = embedded ? null : openView.peek();
+    const shown = embedded ? null : routes.openView.peek();
     if (shown) return { address: shown.address, view: shown.name, isActivity };
 
     const address = activityOnStage.peek() ?? workbench.peek()?.address;
@@ -96,7 +108,7 @@ const page: Page = {
   },
 
   async uncover(isViewOnly) {
-    if (openView.peek()) openDialog.value = null;
+    if (routes.openView.peek()) openDialog.value = null;
     if (isViewOnly) return;
 
     if (workbench.peek()?.address) workbench.value = null;
@@ -122,7 +134,9 @@ export const runHistory: RunHistory = new RunHistory(
 );
 
 /** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. `restore` runs before the URL opens. */
-export async function syncAddress(restore?: () => Promise<void>): Promise<void> {
+export async function syncAddress(known: Routes, restore?: () => Promise<void>): Promise<void> {
+  routes = known;
+
   // Two entries with different runs may have the same fragment, and then only `popstate` fires.
   for (const event of ['popstate', 'hashchange']) addEventListener(event, () => void runHistory.follow());
   if (!embedded) document.body.addEventListener('click', followLink);
@@ -134,7 +148,7 @@ export async function syncAddress(restore?: () => Promise<void>): Promise<void> 
     return () => runHistory.replace(last, request);
   });
 
-  const coveredRun = embedded || !routeOf(location.hash) ? null : readStorageOnReload(COVERED_RUN);
+  const coveredRun = embedded || !routes.routeOf(location.hash) ? null : readStorageOnReload(COVERED_RUN);
   if (!embedded && !coveredRun && !isLink(location.hash)) noteOpeningRun();
   followChanges();
 
@@ -145,7 +159,7 @@ export async function syncAddress(restore?: () => Promise<void>): Promise<void> 
 
 function followChanges(): void {
   // Right away, so that an immediate reload finds the view.
-  for (const cover of [openView, activityOnStage, workbench])
+  for (const cover of [routes.openView, activityOnStage, workbench])
     cover.subscribe(() => queueMicrotask(() => runHistory.show()));
 
   let later: ReturnType<typeof setTimeout> | undefined;
@@ -229,12 +243,12 @@ function followLink(event: MouseEvent): void {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
   const link = event.target instanceof Element ? event.target.closest('a') : null;
   const fragment = link?.getAttribute('href') ?? '';
-  if (!routeOf(fragment)) return;
+  if (!routes.routeOf(fragment)) return;
 
   event.preventDefault();
   if (fragment === location.hash) return;
 
-  const isHere = fragment === '#play' && !routeOf(location.hash);
+  const isHere = fragment === '#play' && !routes.routeOf(location.hash);
   void runHistory.visit(fragment, isHere ? 'replace' : 'push');
 }
 
@@ -249,7 +263,7 @@ async function openRoute(fragment: string, cancel: AbortSignal): Promise<void> {
   }
 
   // An activity closes the view once it has loaded, so that the previous run does not show meanwhile.
-  if (openView.peek() && !isActivityAddress(fragment)) openDialog.value = null;
+  if (routes.openView.peek() && !routes.isActivityAddress(fragment)) openDialog.value = null;
   if (leavesStage(fragment)) beginLoadingPlace();
 
   // Some routes go on for long after their workbench has appeared, for example to run a program.
@@ -260,7 +274,7 @@ async function openRoute(fragment: string, cancel: AbortSignal): Promise<void> {
   cancel.addEventListener('abort', endLoadingPlace);
 
   try {
-    await routeOf(fragment)!(cancel);
+    await routes.routeOf(fragment)!(cancel);
   } finally {
     stopWatching();
     if (!cancel.aborted) endLoadingPlace();

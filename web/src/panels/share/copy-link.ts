@@ -5,7 +5,7 @@ import { notify } from '../../state/browser/notices';
 import { pause } from '../../state/run/run';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { download, fileName } from '../../ui/download';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 import { runOnScreen, whyNotShareable } from './on-screen';
 
 /** Pauses, so that the shared moment is the visible one. Reports an unshareable run and returns null. */

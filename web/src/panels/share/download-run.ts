@@ -3,7 +3,7 @@ import { notify } from '../../state/browser/notices';
 import { exportRun, SECRET_RUN_ERROR, isSecret } from '../../state/run/export-run';
 import { scenarioView } from '../../state/controls/view-choice';
 import { download, fileName } from '../../ui/download';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 
 export async function saveRun(): Promise<void> {
   const came = await runSaved();

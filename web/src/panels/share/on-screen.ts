@@ -14,7 +14,7 @@ import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../sta
 import { bundledScenarios } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
 import { count } from '../../ui/format';
-import { title } from '../files/open-text';
+import { title } from '../../state/run/open-text';
 import { bottomPanels, view } from '../view';
 import { chosenView } from '../../state/controls/view-choice';
 import { SECRET_RUN_ERROR, isSecret } from '../../state/run/export-run';

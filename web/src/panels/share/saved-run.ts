@@ -13,7 +13,7 @@ import {
   scenarioText,
   type At,
 } from '../../state/run/run';
-import { openText, title } from '../files/open-text';
+import { openText, title } from '../../state/run/open-text';
 
 export interface SavedRun {
   text: string;

@@ -11,13 +11,12 @@ import { span, wallTime } from '../../sources/logs/facts/words';
 import { download } from '../../ui/download';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { openAsLogs } from '../files/open-files';
 import { workbench } from '../view';
 import css from './answer.css?inline';
 import { End, Warnings } from './end';
 import { AnnotatedLines } from './excerpt';
 import { Advice, Copy, Evidence, Why } from './evidence';
-import { choose, chosen, logs, rebuildScenario, rebuilt, watch, working } from './open';
+import { choose, chosen, logs, rebuildScenario, rebuilt, watch, working, openAsLogs } from './open';
 
 addStyles(css);
 

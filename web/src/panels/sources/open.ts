@@ -15,9 +15,10 @@ import { setSpeedOfRun, showPlayback } from '../../state/run/playback';
 import { frame, playback, notifyAboutMoment, notifyAboutRun, playControls } from '../../state/run/run';
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 import { room, showBottomPanel, workbench } from '../view';
 import { debuggerPart } from '../programs';
+import { notifyErrors, withZipsOpened } from '../zips/open-zips';
 
 const BENCH = {
   name: 'Your logs',
@@ -58,6 +59,13 @@ async function work(job: Job): Promise<SourceOutcome | null> {
 
 export function openLogsPanel(): void {
   workbench.value = BENCH;
+}
+
+export async function openAsLogs(given: readonly File[]): Promise<void> {
+  const wrong: string[] = [];
+  const files = await withZipsOpened(given, wrong);
+  if (files.length > 0) await openElsewhere(files);
+  notifyErrors(wrong);
 }
 
 /** Fewer bytes than this are read before a progress bar could be seen. */

@@ -1,6 +1,6 @@
 import { activityOnStage, leaveActivity } from '../../state/learner/learning';
 import { FREE_PLAY } from '../../state/run/scenarios';
-import { openText } from '../files/open-text';
+import { openText } from '../../state/run/open-text';
 
 /**
  * Closes the lesson or exercise, and puts the usual cluster on the stage. A task's run often has slow timers or a missing

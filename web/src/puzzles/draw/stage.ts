@@ -10,7 +10,7 @@ import {
   replicaName,
   termOf,
 } from '../../engine/protocol/packed';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { room } from '../../panels/view';
 import { chosenView } from '../../state/controls/view-choice';
 import { entry } from '../../state/run/moment';

@@ -2,7 +2,7 @@
 import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import type { Stamped } from '../../engine/protocol/protocol';
 import { examine } from '../../lessons/exercise/examiner';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';

@@ -4,7 +4,7 @@ import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import { isUp, replicaCount, replicaNames } from '../../engine/protocol/packed';
 import type { Action, Frame, Glance } from '../../engine/protocol/protocol';
 import { isRunOf, stamped, timed } from '../../lessons/exercise/watch-progress';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { exportRun, isSecret, SECRET_RUN_ERROR } from '../../state/run/export-run';
 import { goTo } from '../../state/run/moment';
 import { notify } from '../../state/browser/notices';

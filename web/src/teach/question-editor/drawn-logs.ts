@@ -3,7 +3,7 @@ import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import { replicaName } from '../../engine/protocol/packed';
 import { logsBlock } from '../../share/text-blocks';
 import { stamped } from '../../lessons/exercise/watch-progress';
-import { openText } from '../../panels/files/open-text';
+import { openText } from '../../state/run/open-text';
 import { writeLogs } from '../../puzzles/logs/solver';
 import type { Puzzle, PuzzleRun } from '../../puzzles/logs/types';
 import { notifyError } from '../../state/browser/notices';

@@ -4,7 +4,7 @@ import { h } from 'preact';
 import { beginExercise } from '../../lessons/exercise/open';
 import { runOnScreen, whyNotShareable } from '../../panels/share/on-screen';
 import { openShared } from '../../panels/share/opening';
-import { isOpeningRunUntouched } from '../../panels/share/opening-run';
+import { isOpeningRunUntouched } from '../../panels/page/opening-run';
 import { closeAllPanels, workbench } from '../../panels/view';
 import { activities, leaveActivity } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';

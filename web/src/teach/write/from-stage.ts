@@ -1,5 +1,5 @@
 /** Gives a prediction, a bug hunt, a run to shrink or a tuning the run on the stage. */
-import { title } from '../../panels/files/open-text';
+import { title } from '../../state/run/open-text';
 import { randomId } from '../../share/assignment-id';
 import { captureStart } from '../own-task/stage';
 import { at, replace, textOf, write } from './draft';

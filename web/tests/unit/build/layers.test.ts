@@ -44,6 +44,16 @@ test('a panel may draw a scene, but not reach the running stage', () => {
   expect(lint('src/state/any.ts', '../stage/scene/resting')).toEqual(['state must not import stage.']);
 });
 
+test('a panel only reaches the panels before it, also on demand', () => {
+  expect(lint('src/panels/gallery/any.ts', '../compare/load')).toEqual([]);
+  expect(lint('src/panels/share/any.ts', '../compare/open', 'ImportExpression')).toEqual([
+    'panels/share must not import panels/compare.',
+  ]);
+  expect(lint('src/panels/programs.ts', './client/client')).toEqual([
+    expect.stringMatching(/must not import panels\/client/),
+  ]);
+});
+
 test('a folder of the teacher’s page only reaches the folders before it, and only its tabs stand above them', () => {
   expect(lint('src/teach/teach.tsx', './submissions/submissions')).toEqual([]);
   expect(lint('src/teach/submissions/any.ts', '../assignment/set-up')).toEqual([]);

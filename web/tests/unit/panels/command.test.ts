@@ -7,8 +7,8 @@ import { realPage } from '../real-page';
 
 const page = await realPage();
 const { run, moment } = page;
-const { sendLine } = await import('../../../src/panels/command/send');
-const { examples } = await import('../../../src/panels/command/examples');
+const { sendLine } = await import('../../../src/panels/client/send-line');
+const { examples } = await import('../../../src/panels/client/examples');
 const { hasTask } = await import('../../../src/panels/view');
 
 const LETTERS = Array.from('ab1 =:"“”„\'‘\\\t　：→色😀');

@@ -3,9 +3,9 @@ import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/protocol/
 import { ROLE } from '../../engine/protocol/protocol';
 import { frame, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
-import { nextPut } from '../client/quick-request';
+import { nextPut } from './quick-request';
 import { typed } from '../../engine/words/parse-request';
-import { nextClient } from './send';
+import { nextClient } from './send-line';
 
 export interface Example {
   line: string;

@@ -6,14 +6,14 @@ import { addStyles } from '../../add-styles';
 import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
-import { line, ownKey, useAsked } from '../client/next-request';
+import { line, ownKey, useAsked } from './next-request';
 import { room } from '../view';
 import { examplePut, examples } from './examples';
-import css from './field.css?inline';
+import css from './command-field.css?inline';
 import { hasSeveralLines, ONE_AT_A_TIME } from '../../engine/words/request-habits';
 import { splitPrefix } from '../../engine/words/parse-request';
 import { returnFocusAfterActions } from './return-focus';
-import { sendLine, type Refusal } from './send';
+import { sendLine, type Refusal } from './send-line';
 
 addStyles(css);
 

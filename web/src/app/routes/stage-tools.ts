@@ -4,7 +4,7 @@ import { notify } from '../../state/browser/notices';
 import { editRegions } from '../../state/places/region-editor';
 import { can } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
-import { focusRequestField, showBottomPanel, showSettings, view } from '../view';
+import { focusRequestField, showBottomPanel, showSettings, view } from '../../panels/view';
 
 interface Opener {
   /** What the run must offer. A program's run or a playback has fewer tools. */

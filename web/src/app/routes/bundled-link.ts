@@ -3,7 +3,7 @@ import { leaveActivity } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { scenario } from '../../state/run/scenario-list';
-import { openAtStart } from '../gallery/open-at-start';
+import { openAtStart } from '../../panels/gallery/open-at-start';
 
 export async function openBundled(id: string, cancel: AbortSignal): Promise<void> {
   const found = scenario(id);

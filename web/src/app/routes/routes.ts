@@ -8,11 +8,11 @@ import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/pl
 import { TEACH_ADDRESSES, teachPart, type TeachPart } from '../../state/places/teach-part';
 import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/what-if';
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
-import { comparePanel, openCompare } from '../compare/load';
-import { LINKED_CHAPTERS, openGallery } from '../gallery/open';
-import { leaveTask } from '../tasks/leave-task';
-import { debuggerPart, programs } from '../programs';
-import { workbench } from '../view';
+import { comparePanel, openCompare } from '../../panels/compare/load';
+import { LINKED_CHAPTERS, openGallery } from '../../panels/gallery/open';
+import { leaveTask } from '../../panels/tasks/leave-task';
+import { debuggerPart, programs } from '../../panels/programs';
+import { workbench } from '../../panels/view';
 
 /** `rest` is what follows the route's name and its dot. A newer navigation aborts `cancel`. */
 type Open = (rest: string, fragment: string, cancel: AbortSignal) => unknown;
@@ -34,7 +34,7 @@ const ROUTES: Record<string, Open> = {
   '#exercise.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openExercise(id),
   '#step.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openStep(id),
   '#course.': async (_, link) =>
-    (await importOrNotify(() => import('../tasks/assignment')))?.openAssignmentLink(link),
+    (await importOrNotify(() => import('../../panels/tasks/assignment')))?.openAssignmentLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
   '#scenario.': async (id, _, cancel) =>
@@ -113,7 +113,7 @@ async function openWrite(): Promise<void> {
 
 async function openLogs(): Promise<void> {
   await leaveTask();
-  (await importOrNotify(() => import('../sources/open')))?.openLogsPanel();
+  (await importOrNotify(() => import('../../panels/sources/open')))?.openLogsPanel();
 }
 
 async function openDebug(choice: string): Promise<void> {

@@ -1,7 +1,7 @@
 /** Opens a scenario from its text, and names the run. */
 import type { BadInput } from '../../engine/protocol/protocol';
-import { notifyError } from '../../state/browser/notices';
-import { open, settings, type At, playback } from '../../state/run/run';
+import { notifyError } from '../browser/notices';
+import { open, settings, type At, playback } from './run';
 import { computed, signal } from '@preact/signals';
 
 /** The max size of a scenario, in bytes. */

@@ -7,7 +7,7 @@ import { hidesRules, scenarioText, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
 import { openDialog } from '../../ui/dialogs';
-import { sendRequest, type Request } from '../client/quick-request';
+import { sendRequest, type Request } from './quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
 import { hasTask } from '../view';
 import { asksForAllKeys } from '../../engine/words/request-habits';
