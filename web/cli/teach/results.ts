@@ -11,7 +11,8 @@ import {
   type Answered,
 } from '../../src/grading/class/class-table/reasons';
 import { isMissing } from '../../src/grading/class/class-table/class-table';
-import { asCsv, asCsvFile, byVerdict, solved, type Result } from '../../src/grading/results';
+import { byVerdict, solved, type Result } from '../../src/grading/results';
+import { asCsv, asCsvFile } from '../../src/grading/compare-results';
 import { pointsOf, type Points } from '../../src/share/assignment';
 import { flag, inputs, output } from '../options';
 import { checkWritable, writeTable, writeText } from '../files';

@@ -1,6 +1,7 @@
 /** The results table in a spreadsheet: what students wrote stays text, whichever separator it uses. */
 import { describe, expect, test } from 'vitest';
-import { asCsv, unjudged, type Result } from '../../../src/grading/results';
+import { unjudged, type Result } from '../../../src/grading/results';
+import { asCsv } from '../../../src/grading/compare-results';
 import { randomBelow, seeds } from '../random';
 import { realCore } from '../real-core';
 

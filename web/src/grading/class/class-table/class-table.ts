@@ -5,7 +5,7 @@
  */
 import { pointsOf, type Points, type TaskName } from '../../../share/assignment';
 import { isJsonOrZip } from '../../../share/submission-files';
-import { placed, unjudged, type ComparedResult, type Result } from '../../results';
+import { unjudged, type ComparedResult, type Result } from '../../results';
 import {
   counted,
   hasUnansweredPuzzle,
@@ -51,6 +51,7 @@ import { isReceipt } from '../submissions/upload-names';
 import { uploadsOf } from '../submissions/uploads';
 import { isFromUnknownVersion, UNKNOWN_VERSION, withNewerQuestions } from './unknown-versions';
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
+import { placed } from '../../compare-results';
 
 /** One graded file, as a row in the list of submissions. */
 export interface GradedFile extends ComparedResult {

@@ -11,7 +11,8 @@ import {
 import { marksFileOf, readMarksFile } from '../../../../src/grading/class/marks/marks-file';
 import { rowsOf, classTableOf } from '../../../../src/grading/class/class-table/class-table';
 import { tableAsCsv } from '../../../../src/grading/class/class-table/table-csv';
-import { asCsv, type Result } from '../../../../src/grading/results';
+import { type Result } from '../../../../src/grading/results';
+import { asCsv } from '../../../../src/grading/compare-results';
 import { RIGHT, SALT, sealed, STRAGGLER, submission } from '../../../straggler';
 import { randomBelow, seeds } from '../../random';
 import { realCore } from '../../real-core';

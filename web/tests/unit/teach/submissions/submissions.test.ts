@@ -1,8 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Judgement } from '../../../../src/engine/protocol/exercise-protocol';
 import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
-import { asCsv, unjudged, type Result } from '../../../../src/grading/results';
+import { unjudged, type Result } from '../../../../src/grading/results';
 import { rowsOf } from '../../../../src/grading/class/class-table/class-table';
+import { asCsv } from '../../../../src/grading/compare-results';
 import { sortedBy } from '../../../../src/teach/class-table/table';
 import { judgeAll, CrashRetryQueue, type Submission } from '../../../../src/teach/submissions/judges';
 import { realCore } from '../../real-core';
