@@ -10,11 +10,11 @@ import { useId } from '../ui/use-id';
 import { EditWarning } from './assignment/edit-warning';
 import { CheckedWarning, Feedback } from './assignment/parts';
 import { GradingOptions } from './assignment/grading-options';
-import { due, exercises, lessons, ownTasks, steps, title } from './assignment/form';
+import { due, editForm, exercises, lessons, ownTasks, steps, title } from './assignment/form';
 import { addFiles, saveReminder } from './assignment/read-files';
 import { bundled, missing, tasksInForm, unsalted } from './assignment/set-up';
 import { copyLink, saveAssignmentFile } from './assignment/share';
-import { feedback } from './assignment/form-message';
+import { feedback, showRefusal } from './assignment/form-message';
 import { StorageQuestion } from './salts/storage-question';
 import { VersionQuestions } from './assignment/version-questions';
 import { Tasks } from './task-picker/task-picker';
@@ -41,11 +41,18 @@ export function SetUp() {
             <h3>Your assignment</h3>
             <TextField
               label="Title"
-              of={title}
+              value={title.value}
+              set={(text) => editForm({ title: text })}
               max={ASSIGNMENT_LIMITS.title}
               hint="Distributed systems, week 5"
             />
-            <TextField label="Due" of={due} max={ASSIGNMENT_LIMITS.due} hint="Friday, December 4, 6 p.m." />
+            <TextField
+              label="Due"
+              value={due.value}
+              set={(text) => editForm({ due: text })}
+              max={ASSIGNMENT_LIMITS.due}
+              hint="Friday, December 4, 6 p.m."
+            />
             <Publish />
             <GradingOptions>
               <AutograderButton />
@@ -59,12 +66,13 @@ export function SetUp() {
 
 interface TextFieldProps {
   label: string;
-  of: typeof title;
+  value: string;
+  set(text: string): void;
   max: number;
   hint: string;
 }
 
-function TextField({ label, of, max, hint }: TextFieldProps) {
+function TextField({ label, value, set, max, hint }: TextFieldProps) {
   const id = useId();
   return (
     <div class="field">
@@ -75,8 +83,8 @@ function TextField({ label, of, max, hint }: TextFieldProps) {
         autoComplete="off"
         maxLength={max}
         placeholder={hint}
-        value={of.value}
-        onInput={(e) => (of.value = e.currentTarget.value)}
+        value={value}
+        onInput={(e) => set(e.currentTarget.value)}
       />
     </div>
   );
@@ -91,7 +99,7 @@ function ifValid(give: () => Promise<void>): void {
 
 function saveIfComplete(): void {
   if (missing.value === null) ifValid(saveAssignmentFile);
-  else feedback.value = { text: missing.value, good: false };
+  else showRefusal(missing.value);
 }
 
 function Contents() {

@@ -10,24 +10,25 @@ import { count, plural } from '../ui/format';
 import { DropHere } from '../ui/drop-here';
 import { filesOfDrop, filesOfInput } from '../panels/files/dropped';
 import {
+  addDroppedFiles,
+  allUseAnotherSalt,
   cancel,
   chosenResults,
   clear,
+  dropErrors,
+  droppedTasks,
+  editNote,
   gradeAll,
+  gradingSalt,
   judgedWith,
   lacksSalt,
   marksRead,
   notJudged,
-  droppedTasks,
-  editNote,
   preparing,
   progress,
   regradeAfterEdits,
-  gradingSalt,
-  allUseAnotherSalt,
-  addDroppedFiles,
+  showErrors,
   typeSalt,
-  dropErrors,
   wrongSalt,
 } from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
@@ -40,7 +41,7 @@ import {
 } from './assignment/graded-assignment';
 import { choices, choose } from './assignment/grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
-import { view, type View } from './marking/queue';
+import { chooseView, view, type View } from './marking/queue';
 import { SaveMarksButton } from './marking/status';
 import { OtherAssignments } from './class-table/other-assignments';
 import { Feedback, FilePicker, GRADING_FILES } from './assignment/parts';
@@ -145,12 +146,7 @@ export function Submissions() {
       <UnusedMarksWarning />
       <div class="submissions-bar">
         {results.value.length > 0 ? (
-          <Segments<View>
-            label="View"
-            value={shown}
-            options={views}
-            set={(chosen) => (view.value = chosen)}
-          />
+          <Segments<View> label="View" value={shown} options={views} set={chooseView} />
         ) : null}
         <Progress />
         {results.value.length > 0 ? (
@@ -257,7 +253,7 @@ async function saveFeedback(): Promise<void> {
       (done, all) => (writing.value = `Writing ${count(done + 1)} of ${count(all)}…`),
     );
   } catch (failure) {
-    dropErrors.value = [`No feedback was saved: ${(failure as Error).message}.`];
+    showErrors([`No feedback was saved: ${(failure as Error).message}.`]);
   }
   writing.value = null;
 }

@@ -2,7 +2,13 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { isSaltName } from '../share/salt-spellings';
-import { filesForTeach, teachPart as part, type TeachPart } from '../state/places/teach-part';
+import {
+  filesForTeach,
+  chooseTeachPart,
+  takeFilesForTeach,
+  teachPart,
+  type TeachPart,
+} from '../state/places/teach-part';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { hasAssignments } from './assignment/assignments';
@@ -35,14 +41,14 @@ const TABS: [TeachPart, string][] = [
   ['exam', 'Print an exam'],
 ];
 
-function takeWaitingFiles(files: readonly File[]): void {
+function takeWaitingFiles(): void {
+  const files = takeFilesForTeach();
   if (files.length === 0) return;
-  filesForTeach.value = [];
 
   const isAssignment = files.every(
     ({ name }) => isSaltName(name) || /\.(course|private)\b.*\.json$/i.test(name),
   );
-  part.value = isAssignment ? 'set-up' : 'submissions';
+  chooseTeachPart(isAssignment ? 'set-up' : 'submissions');
   if (isAssignment) void addFiles(files);
   else
     void addDroppedFiles({
@@ -54,11 +60,11 @@ function takeWaitingFiles(files: readonly File[]): void {
 
 export function Teach() {
   useEffect(() => void loadBundled(), []);
-  useEffect(() => takeWaitingFiles(filesForTeach.peek()), [filesForTeach.value]);
+  useEffect(takeWaitingFiles, [filesForTeach.value]);
 
   // Keep the choice, or deleting the last assignment would change the tab.
-  const shown = part.value ?? (hasAssignments() ? 'set-up' : 'ready');
-  useLayoutEffect(() => void (part.value ??= shown));
+  const shown = teachPart.value ?? (hasAssignments() ? 'set-up' : 'ready');
+  useLayoutEffect(() => chooseTeachPart(teachPart.peek() ?? shown));
 
   // Writing is one way to add a task, so it has a tab only while it is open.
   const tabs = TABS.filter(([tab]) => tab !== 'write' || shown === 'write');
@@ -66,12 +72,7 @@ export function Teach() {
   return (
     <div class="teach">
       <div class="place-tabs">
-        <Segments<TeachPart>
-          label="Part"
-          value={shown}
-          options={tabs}
-          set={(chosen) => (part.value = chosen)}
-        />
+        <Segments<TeachPart> label="Part" value={shown} options={tabs} set={chooseTeachPart} />
       </div>
       <Part />
     </div>

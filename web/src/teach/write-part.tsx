@@ -12,7 +12,7 @@ import { count, plural } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { onDemand } from '../ui/on-demand';
 import { isSaltName } from '../share/salt-spellings';
-import { filesForTeach } from '../state/places/teach-part';
+import { passFilesToTeach } from '../state/places/teach-part';
 import { DropHere } from '../ui/drop-here';
 import { StorageWarning } from '../ui/storage-warning';
 import { CheckedWarning, Feedback, FilePicker } from './assignment/parts';
@@ -28,21 +28,22 @@ import type { FeedbackMessage } from './assignment/form-message';
 import { debuggerPart } from '../panels/programs';
 import {
   at,
+  chooseView,
   copyExercise,
-  editInForm,
-  view,
-  write,
-  type View,
   draft,
+  editInForm,
   EXAMPLE,
   replaceCount,
-  errorToShow,
-  watchDraft,
-  validation,
   replaced,
   saveDraft,
-  undoReplace,
+  showErrorInJson,
   tryIt,
+  undoReplace,
+  validation,
+  view,
+  watchDraft,
+  write,
+  type View,
 } from './write/draft';
 import { AssignmentChoice } from './write/assignment-choice';
 import { placed } from './write/draft-fields';
@@ -85,7 +86,7 @@ export function WritePart() {
   const open = async (files: FileList | null): Promise<void> => {
     const all = [...(files ?? [])];
     if (all.some(({ name }) => isSaltName(name))) {
-      filesForTeach.value = all;
+      passFilesToTeach(all);
       return;
     }
 
@@ -98,7 +99,7 @@ export function WritePart() {
 
       const text = await textOf(file, ASSIGNMENT_LIMITS.text);
       if (kindOf(text) === 'program' && (await debuggerPart('stepForm')).openStepFile(text))
-        view.value = 'step';
+        chooseView('step');
       else edit(text);
     } catch (failure) {
       notify(`${file.name}: ${(failure as Error).message}`, 'bad');
@@ -156,7 +157,7 @@ function Toolbar({ open, showsDraft }: { open(files: FileList | null): Promise<v
           ['json', 'JSON'],
           ['step', 'Coding step'],
         ]}
-        set={(chosen) => (view.value = chosen)}
+        set={chooseView}
       />
       <div class="write-buttons">
         {view.value === 'form' && kind && (
@@ -238,8 +239,7 @@ function goTo(wrong: BadInput): void {
     .sort((one, other) => one.dataset['place']!.length - other.dataset['place']!.length)
     .at(-1);
   if (field === undefined) {
-    view.value = 'json';
-    errorToShow.value = wrong;
+    showErrorInJson(wrong);
     return;
   }
   field.scrollIntoView({ block: 'center' });

@@ -28,13 +28,13 @@ import * as submissions from '../../src/teach/submissions/submissions';
 import * as overrule from '../../src/teach/marking/overrule';
 import { queue } from '../../src/teach/marking/queue';
 import * as store from '../../src/teach/submissions/stored-marks';
-import { formSalt } from '../../src/teach/salts/salts';
+import { changeFormSalt, formSalt } from '../../src/teach/salts/salts';
 import { addFiles, addOwn } from '../../src/teach/assignment/read-files';
 import { isPrivateName } from '../../src/share/salt-spellings';
 import { copyLink, saveAssignmentFile } from '../../src/teach/assignment/share';
 import { assignmentFromForm } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
-import { confirmColumns, draftColumns, setClassList } from '../../src/teach/submissions/class-list-state';
+import { confirmColumns, editColumns, setClassList } from '../../src/teach/submissions/class-list-state';
 import {
   awaitsColumns,
   canExport,
@@ -117,7 +117,7 @@ beforeEach(async () => {
   for (const [, name] of workKeys().map((key) => key.split('grade-column ')))
     if (name) writeWork(`raft-playground.grade-column ${name}`, null);
   form.fillIn(form.parseForm({ ...form.NEW_FORM, identity: `homework-${attachment}`, title: 'Homework' }));
-  formSalt.value = SALT;
+  changeFormSalt(SALT);
   rememberShared(null);
   await edit();
 });
@@ -336,12 +336,12 @@ test('a mark does not reach the same answer to a question’s new version', asyn
 test('an accepted answer does not reach another assignment with the same task', async () => {
   const first = form.identity.value;
   await upload('Ana', { when: '8' }, {});
-  form.identity.value = 'next-week';
+  form.editForm({ identity: 'next-week' });
   await upload('Ben', { when: '8' }, {});
 
   overrule.setAnswerAccepted(groupsOf('when')[0]!, true);
   expect(totals()).toEqual([1]);
-  form.identity.value = first;
+  form.editForm({ identity: first });
   expect(totals()).toEqual([0]);
 });
 
@@ -429,7 +429,7 @@ test('the latest answer counts only in a new assignment, and a late change is fl
     'A late upload changes question 2 of “The straggler” from “4 ms” to “7 ms”. The late answer counts.',
   ]);
 
-  form.counts.value = undefined;
+  form.editForm({ counts: undefined });
   expect(totals()).toEqual([0]);
   expect(await verified()).toBe(tableAsCsv(classTable.value));
 });
@@ -455,7 +455,7 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
   const steps: (() => unknown)[] = [
     uploadAny,
     () => edit({ when: 7 + below(2), points: 1 + below(2), hasNewOption: below(3) === 0 }),
-    () => (form.points.value = new Map([['straggler', 5 + below(20)]])),
+    () => form.editForm({ points: { straggler: 5 + below(20) } }),
     async () => drop('homework.course.json', assignmentFileOf((await assignmentFromForm())!)),
     () => queue.value.length > 0 && store.setMark(oneOf(queue.value).id, below(5) / 4, 'Why?'),
     () => overrule.overrideItem(anyCell(), oneOf(['who', 'when', 'goal', 'why']), anyShare(), 'Fine.'),
@@ -566,7 +566,7 @@ test('without the salt of an earlier version, the total stays blank', async () =
   await showTable();
   expect(totals()).toEqual([1]);
 
-  form.earlier.value = [sealed({}, 'a lost salt')];
+  form.editForm({ earlier: [sealed({}, 'a lost salt')] });
   await showTable();
   expect(totals()).toEqual([null]);
   expect(await verified()).toBe(tableAsCsv(classTable.value));
@@ -589,7 +589,7 @@ test('a goal that was added later is not met by an earlier version', async () =>
 });
 
 function confirmFirstColumns(): void {
-  draftColumns.value = { header: 0, columns: [0, 1] };
+  editColumns({ header: 0, columns: [0, 1] });
   confirmColumns(classList.value!);
 }
 
@@ -624,7 +624,7 @@ test('a column that has one assignment’s grades is not suggested for another',
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toContain('101,Ana,1');
 
-  form.identity.value = 'next-week';
+  form.editForm({ identity: 'next-week' });
   await upload('Ana', { when: '8' }, {});
   expect(gradeColumn.value).toBeNull();
 });

@@ -25,3 +25,10 @@ export function chooseTeachPart(chosen: TeachPart | null): void {
 export function passFilesToTeach(files: readonly File[]): void {
   filesForTeach.value = files;
 }
+
+/** Returns the files that were passed, only once. */
+export function takeFilesForTeach(): readonly File[] {
+  const files = filesForTeach.peek();
+  if (files.length > 0) filesForTeach.value = [];
+  return files;
+}

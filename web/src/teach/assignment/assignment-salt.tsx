@@ -10,7 +10,7 @@ import { title as formTitle } from './form';
 import { SaltField } from './salt-field';
 import { fillInSalt, keepInFilesOnly, saveSaltFile } from '../salts/salt-files';
 import { awaitsPermission, isFilesOnly, setFilesOnly } from '../salts/secret-storage';
-import { freshSalt, isBlank, formSalt, saltOf } from '../salts/salts';
+import { changeFormSalt, formSalt, generateFormSalt, isBlank, saltOf } from '../salts/salts';
 import { sharedVersion } from '../salts/shared-version';
 
 const EXPLAINED =
@@ -35,7 +35,6 @@ export function AssignmentSalt() {
 
 /** `sharedSalt` is empty if the assignment was shared without one. */
 function KnownSalt({ sharedSalt }: { sharedSalt: string | undefined }) {
-  const set = (text: string): void => void (formSalt.value = text);
   const plain = (text: string): string => text.trim().normalize();
   const hasChanged = sharedSalt !== undefined && plain(sharedSalt) !== plain(formSalt.value);
 
@@ -43,12 +42,12 @@ function KnownSalt({ sharedSalt }: { sharedSalt: string | undefined }) {
     <SaltField
       isReadOnly
       value={formSalt.value}
-      set={set}
+      set={changeFormSalt}
       placeholder={hasSalt.value ? 'Generated when you share' : 'None'}
       explained={EXPLAINED}
     >
-      {hasChanged && <button onClick={() => set(sharedSalt)}>Undo the change</button>}
-      {!hasChanged && !hasSalt.value && <button onClick={() => set(freshSalt())}>Generate</button>}
+      {hasChanged && <button onClick={() => changeFormSalt(sharedSalt)}>Undo the change</button>}
+      {!hasChanged && !hasSalt.value && <button onClick={generateFormSalt}>Generate</button>}
       {!hasChanged && !isBlank(formSalt.value) && (
         <button onClick={() => saveSaltFile(formTitle.value, formSalt.value)}>Save the salt</button>
       )}

@@ -7,19 +7,29 @@ import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { canStore } from '../../state/browser/storage';
 import {
   counts,
+  editForm,
   fillIn,
   formNow,
   identity,
   isFromEarlierRelease,
   mustHoldBack,
   NEW_FORM,
-  taskTextsIn,
   parseForm,
+  taskTextsIn,
   title,
   type AssignmentForm,
 } from './form';
 import { noteStorable, readSecret, secretKeys, writeSecret } from '../salts/secret-storage';
-import { freshSalt, isBlank, publishedSalts, formSalt, saltKeyOf, storedSpelling } from '../salts/salts';
+import {
+  changeFormSalt,
+  formSalt,
+  freshSalt,
+  generateFormSalt,
+  isBlank,
+  publishedSalts,
+  saltKeyOf,
+  storedSpelling,
+} from '../salts/salts';
 import { forgetDismissed, lastSharedVersion, rememberShared, sharedVersion } from '../salts/shared-version';
 
 const PREFIX = 'raft-playground.created-assignment ';
@@ -60,10 +70,11 @@ export const hasSalt = computed(() => !isBlank(formSalt.value) || isNew());
  * lost a salt that was never stored or shared, the assignment gets another.
  */
 export function ensureIdentity(): string {
-  if (isNew() && isBlank(formSalt.value)) formSalt.value = freshSalt();
+  if (isNew() && isBlank(formSalt.value)) generateFormSalt();
 
-  identity.value = knownIdentity() ?? randomId();
-  return identity.value;
+  const id = knownIdentity() ?? randomId();
+  editForm({ identity: id });
+  return id;
 }
 
 export function storedTeacherAssignment(id: string): TeacherAssignment | null {
@@ -129,7 +140,7 @@ function storeFormAssignment(): boolean {
 function show(assignment: TeacherAssignment): void {
   batch(() => {
     fillIn(assignment.form);
-    formSalt.value = assignment.salt;
+    changeFormSalt(assignment.salt);
     rememberShared(assignment.shared);
   });
 }

@@ -6,7 +6,7 @@ import { download, fileName } from '../../ui/download';
 import { choicesFor } from './grading-choices';
 import { saltOf } from '../salts/salts';
 import { assignmentFromForm } from './set-up';
-import { feedback } from './form-message';
+import { showFeedback, showRefusal } from './form-message';
 import { identityOf, nameOfAssignment } from '../../share/assignment-id';
 
 async function readSiteFile(name: string): Promise<Uint8Array> {
@@ -33,20 +33,20 @@ export async function saveAutograder(): Promise<void> {
     minutes: DEFAULT_MINUTES,
     visibility: choicesFor(identityOf(assignment)).visibility,
   };
-  feedback.value = { text: 'Packing the autograder…', good: true };
+  showFeedback({ text: 'Packing the autograder…', good: true });
   try {
     const zip = zipOf(await autograder(settings, readSiteFile));
     const name = `${fileName(assignment.title, 'assignment')}-autograder.zip`;
     download(name, 'application/zip', new Blob([new Uint8Array(zip)]));
     const secret = salt === '' ? '' : ' It contains your salt, so keep it from students.';
     const warning = questionNotes(settings).join(' ');
-    feedback.value = {
+    showFeedback({
       ...(warning && { warning }),
       text: `Saved as ${name}. Upload it under “Configure Autograder”.${secret}`,
       good: true,
-    };
+    });
   } catch (failure) {
     const text = `No autograder was saved: ${(failure as Error).message}. Check that you are online.`;
-    feedback.value = { text, good: false };
+    showRefusal(text);
   }
 }

@@ -19,8 +19,9 @@ import {
   type TaskFile,
 } from '../own-task/changed-questions';
 import type { StoredQuestion } from '../own-task/task-file';
-import { earlier, identity, ownTasks, removeOwn } from './form';
+import { earlier, editForm, identity, ownTasks } from './form';
 import { keysOf, resealed } from './keys';
+import { removeOwn } from './task-edits';
 import { isFilesOnly, noteStorable } from '../salts/secret-storage';
 import { isBlank } from '../salts/salts';
 import { lastSharedVersion } from '../salts/shared-version';
@@ -65,7 +66,7 @@ function editTo(text: string): Edit | null {
 export function removeTask(id: string): void {
   const text = textBeforeEdit(id)!;
   const wasShared = sharedText(id) !== undefined || earlierVersions(id).length > 0;
-  if (wasShared && fileIn(text).asks) earlier.value = [...(earlier.peek() ?? []), text];
+  if (wasShared && fileIn(text).asks) editForm({ earlier: [...(earlier.peek() ?? []), text] });
   removeOwn(id);
 }
 
@@ -134,7 +135,7 @@ export function correctEarlierKey(
 }
 
 function replaceEarlier(text: string, changed: string): void {
-  if (text !== changed) earlier.value = earlier.peek()?.map((one) => (one === text ? changed : one));
+  if (text !== changed) editForm({ earlier: earlier.peek()?.map((one) => (one === text ? changed : one)) });
 }
 
 /** Seals the earlier tasks' keys with this salt. If a task's old salt is missing, its answers get no total. */

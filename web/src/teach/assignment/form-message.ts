@@ -1,6 +1,7 @@
 /** The message below the assignment's form, which says how the last command went. */
 import { computed, signal } from '@preact/signals';
 import type { Remedy } from '../../state/browser/notices';
+import { readOnly } from '../../state/read-only';
 import { formNow } from './form';
 import { formSalt } from '../salts/salts';
 
@@ -14,13 +15,22 @@ export interface FeedbackMessage {
   remedy?: Remedy;
 }
 
-/** The result of the last command. */
-export const feedback = signal<FeedbackMessage | null>(null);
+const state = {
+  /** The result of the last command. */
+  feedback: signal<FeedbackMessage | null>(null),
+};
+
+export const { feedback } = readOnly(state);
+
+export function showFeedback(message: FeedbackMessage | null): void {
+  state.feedback.value = message;
+}
+
+/** Says why a command did nothing. */
+export const showRefusal = (text: string): void => showFeedback({ text, good: false });
 
 // Editing the assignment makes the result stale.
-computed(() => [formNow(), formSalt.value]).subscribe(() => {
-  feedback.value = null;
-});
+computed(() => [formNow(), formSalt.value]).subscribe(() => showFeedback(null));
 
 export function withWarnings(
   message: FeedbackMessage,

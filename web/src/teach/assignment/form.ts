@@ -2,7 +2,6 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Budget } from '../../lessons/exercise/bundled-exercises';
 import {
-  DEFAULT_POINTS,
   idOfStep,
   isValidPoints,
   nameOf,
@@ -60,75 +59,68 @@ export const NEW_FORM = { counts: 'latest' } as const;
 
 const initial = parseForm(readWork(STORAGE_KEY) === null ? NEW_FORM : objectIn(readWork(STORAGE_KEY)));
 
-export const identity = signal(initial.identity);
-export const title = signal(initial.title);
-export const due = signal(initial.due);
-export const lessons = signal(initial.lessons);
-export const exercises = signal(initial.exercises);
-export const isOrdered = signal(initial.isOrdered);
-export const budgets = signal(initial.budgets);
-export const ownTasks = signal(initial.own);
-export const earlier = signal(initial.earlier);
-export const steps = signal(initial.steps);
-export const points = signal(mapOf(initial.points));
-export const counts = signal(initial.counts);
-export const version = signal(initial.version);
-export const added = signal(initial.added);
+const current = signal(withEveryField(initial));
 
-export const formNow = (): AssignmentForm => ({
-  identity: identity.value,
-  title: title.value,
-  due: due.value,
-  lessons: lessons.value,
-  exercises: exercises.value,
-  isOrdered: isOrdered.value,
-  budgets: budgets.value,
-  own: ownTasks.value,
-  earlier: earlier.value,
-  steps: steps.value,
-  points: points.value.size === 0 ? undefined : Object.fromEntries(points.value),
-  counts: counts.value,
-  version: version.value,
-  added: added.value,
-});
+export const formNow = (): AssignmentForm => current.value;
+
+/** Each field is a signal of its own, so that its readers ignore edits to the other fields. */
+const field = <Name extends keyof AssignmentForm>(name: Name) => computed(() => current.value[name]);
+
+export const identity = field('identity');
+export const title = field('title');
+export const due = field('due');
+export const lessons = field('lessons');
+export const exercises = field('exercises');
+export const isOrdered = field('isOrdered');
+export const budgets = field('budgets');
+export const ownTasks = field('own');
+export const earlier = field('earlier');
+export const steps = field('steps');
+export const counts = field('counts');
+export const version = field('version');
+export const added = field('added');
+
+const typedPoints = field('points');
+export const points = computed(
+  (): ReadonlyMap<string, number> => new Map(Object.entries(typedPoints.value ?? {})),
+);
+
+/** Replaces the whole form, as when the teacher opens another assignment. */
+export function fillIn(form: AssignmentForm): void {
+  current.value = withEveryField(form);
+}
+
+export function editForm(change: Partial<AssignmentForm>): void {
+  const before = current.peek();
+  const names = Object.keys(change) as (keyof AssignmentForm)[];
+
+  // An edit removes the message below the form, so the same values must not count as one.
+  if (names.some((name) => change[name] !== before[name])) fillIn({ ...before, ...change });
+}
+
+/** The form as it is stored. It also names the empty fields, so that `store` notices when one is cleared. */
+function withEveryField(form: AssignmentForm): AssignmentForm {
+  return {
+    identity: form.identity,
+    title: form.title,
+    due: form.due,
+    lessons: form.lessons,
+    exercises: form.exercises,
+    isOrdered: form.isOrdered,
+    budgets: form.budgets,
+    own: form.own,
+    earlier: form.earlier,
+    steps: form.steps,
+    points: Object.keys(form.points ?? {}).length === 0 ? undefined : form.points,
+    counts: form.counts,
+    version: form.version,
+    added: form.added,
+  };
+}
 
 /** The IDs of the graded tasks. */
 export function idsInForm(form: AssignmentForm): string[] {
   return [...form.exercises, ...form.own.map(({ id }) => id), ...form.steps.map(idOfStep)];
-}
-
-/** Call this before adding a task. It then starts with the points that most tasks have, unless it had some before. */
-export function giveUsualPoints(id: string): void {
-  const ids = idsInForm(formNow());
-  if (ids.includes(id) || points.value.has(id)) return;
-
-  const all = ids.map((other) => points.value.get(other) ?? DEFAULT_POINTS);
-  const countOf = (worth: number): number => all.filter((other) => other === worth).length;
-  const [usual = DEFAULT_POINTS] = all.toSorted((one, other) => countOf(other) - countOf(one));
-  if (usual !== DEFAULT_POINTS) points.value = new Map(points.value).set(id, usual);
-}
-
-export function removeOwn(id: string): void {
-  ownTasks.value = ownTasks.value.filter((other) => other.id !== id);
-}
-
-export function fillIn(form: AssignmentForm): void {
-  batch(() => {
-    identity.value = form.identity;
-    title.value = form.title;
-    due.value = form.due;
-    lessons.value = form.lessons;
-    exercises.value = form.exercises;
-    isOrdered.value = form.isOrdered;
-    budgets.value = form.budgets;
-    ownTasks.value = form.own;
-    earlier.value = form.earlier;
-    steps.value = form.steps;
-    points.value = mapOf(form.points);
-    counts.value = form.counts;
-    version.value = form.version;
-    added.value = form.added;
-  });
 }
 
 /** The stored text and the form, when they last agreed. */
@@ -201,10 +193,6 @@ export function isFromEarlierRelease(): boolean {
 
 export const markFormDownloaded = (): void => markDownloaded([STORAGE_KEY]);
 
-function mapOf(byId: Points = {}): ReadonlyMap<string, number> {
-  return new Map(Object.entries(byId));
-}
-
 export function parseForm(read: Record<string, unknown>): AssignmentForm {
   const text = (value: unknown): string => (typeof value === 'string' ? value : '');
   const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
@@ -257,11 +245,4 @@ function isBudget(entry: [string, unknown]): entry is [string, Budget] {
 export function ownOf(text: string): OwnExercise[] {
   const name = nameOf(text);
   return name ? [{ ...name, text }] : [];
-}
-
-/** A generated set's settings are part of its id, so changing them replaces the task. It keeps its points. */
-export function replaceExercise(id: string, changed: string): void {
-  const maxPoints = points.value.get(id);
-  if (maxPoints !== undefined) points.value = new Map(points.value).set(changed, maxPoints);
-  exercises.value = [...new Set(exercises.value.map((other) => (other === id ? changed : other)))];
 }

@@ -1,18 +1,52 @@
 /** The submissions' results, and which assignment they are graded for. */
-import { computed, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { Result } from '../../grading/results';
 import { identityOf } from '../../share/assignment-id';
 import { idsOfTasks } from '../../share/assignment';
+import { readOnly } from '../../state/read-only';
 import { knownIdentity } from './assignments';
 import type { DroppedAssignment } from './assignment-files';
 import { counts, title, version } from './form';
 import { bundled, tasksInForm } from './set-up';
 
-/** For every dropped submission, whatever its assignment. Without the teacher's marks. */
-export const results = signal<readonly Result[]>([]);
+const state = {
+  /** For every dropped submission, whatever its assignment. Without the teacher's marks. */
+  results: signal<readonly Result[]>([]),
+  /** The submissions' assignment, if its file was dropped too, or if it is a ready homework. */
+  droppedAssignment: signal<DroppedAssignment | null>(null),
+  /** By identity, the latest version of each assignment whose file was dropped, so that the teacher can return to it. */
+  droppedAssignments: signal<ReadonlyMap<string, DroppedAssignment>>(new Map()),
+};
 
-/** The submissions' assignment, if its file was dropped too, or if it is a ready homework. */
-export const droppedAssignment = signal<DroppedAssignment | null>(null);
+export const { results, droppedAssignment, droppedAssignments } = readOnly(state);
+
+export function showResults(judged: readonly Result[]): void {
+  state.results.value = judged;
+}
+
+/** Grades the submissions for this assignment, and not for the one in the form. */
+export function gradeForDropped(assignment: DroppedAssignment): void {
+  batch(() => {
+    state.droppedAssignment.value = assignment;
+    if (assignment.file)
+      state.droppedAssignments.value = new Map(droppedAssignments.peek()).set(
+        identityOf(assignment),
+        assignment,
+      );
+  });
+}
+
+export function gradeForForm(): void {
+  state.droppedAssignment.value = null;
+}
+
+export function forgetResultsAndAssignments(): void {
+  batch(() => {
+    state.results.value = [];
+    state.droppedAssignment.value = null;
+    state.droppedAssignments.value = new Map();
+  });
+}
 
 export const isReadyHomework = computed(() => droppedAssignment.value?.file === null);
 

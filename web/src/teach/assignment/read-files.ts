@@ -7,7 +7,7 @@ import { isSaltName } from '../../share/salt-spellings';
 import { plural } from '../../ui/format';
 import { isValidPoints, DEFAULT_POINTS, ASSIGNMENT_LIMITS } from '../../share/assignment';
 import { kindOf } from '../../share/format';
-import { earlier, exercises, fillIn, formNow, giveUsualPoints, idsInForm, ownTasks, points } from './form';
+import { editForm, exercises, fillIn, formNow, idsInForm, ownTasks, points } from './form';
 import { compareForms } from './compare-grading';
 import { assignmentIn, parseExercise } from './assignment-files';
 import { addStep } from './steps';
@@ -18,9 +18,10 @@ import { saltOf } from '../salts/salts';
 import { lastSharedVersion, sharedVersion } from '../salts/shared-version';
 import { identityOf } from '../../share/assignment-id';
 import { browserVersionOf, knownIdentity, editAssignment } from './assignments';
-import { type FeedbackMessage, feedback, withWarnings } from './form-message';
+import { showFeedback, withWarnings, type FeedbackMessage } from './form-message';
 import { bundled } from './set-up';
 import { askAbout, compareWithFile, openInForm, relationOf } from './versions';
+import { givePoints, giveUsualPoints } from './task-edits';
 
 const NEW_QUESTIONS =
   'Its changed questions count as new ones, so earlier answers keep their earlier key. To see or correct that key, edit the task.';
@@ -52,10 +53,12 @@ export async function addOwn(
   const exercise = { id, title: name, text: replaced.text };
   batch(() => {
     if (sum === undefined) giveUsualPoints(id);
-    earlier.value = replaced.earlier;
-    ownTasks.value = [...new Map(ownTasks.value.map((one) => [one.id, one])).set(id, exercise).values()];
-    if (isReweighted) points.value = new Map(points.value).set(id, sum);
-    exercises.value = exercises.value.filter((other) => other !== id);
+    if (isReweighted) givePoints(id, sum);
+    editForm({
+      earlier: replaced.earlier,
+      own: [...new Map(ownTasks.value.map((one) => [one.id, one])).set(id, exercise).values()],
+      exercises: exercises.value.filter((other) => other !== id),
+    });
   });
 
   const isAnother = before !== undefined && before.text !== text;
@@ -97,7 +100,7 @@ async function loadAssignment(file: File): Promise<FeedbackMessage | null> {
   // The teacher opened this file on purpose, so ask her again, even if she has declined it before.
   editAssignment(identityOf(assignment));
   await fillInSalt();
-  askAbout(assignment, async () => void (feedback.value = await openInForm(assignment)));
+  askAbout(assignment, async () => showFeedback(await openInForm(assignment)));
   return null;
 }
 
@@ -161,5 +164,5 @@ export async function addFiles(files: readonly File[]): Promise<void> {
   if (all.length === 0) return;
 
   const joined = { text: all.map(({ text }) => text).join(' '), good: all.every(({ good }) => good) };
-  feedback.value = all.length === 1 ? all[0]! : withWarnings(joined, ...all.map(({ warning }) => warning));
+  showFeedback(all.length === 1 ? all[0]! : withWarnings(joined, ...all.map(({ warning }) => warning)));
 }

@@ -19,12 +19,14 @@ import {
 import { assignmentFileOf } from '../../share/assignment-link';
 import { questionIn } from '../../share/single-question';
 import { importOrNotify } from '../../state/browser/parts';
+import { readOnly } from '../../state/read-only';
 import {
   added,
   budgets,
   counts,
   due,
   earlier,
+  editForm,
   exercises,
   formNow,
   idsInForm,
@@ -38,18 +40,17 @@ import {
   version,
   type AssignmentForm,
   type OwnExercise,
-  giveUsualPoints,
 } from './form';
 import { stepsInOrder } from './steps';
 import { sealEarlier } from './earlier-tasks';
 import { isEdited, versionOf } from './form-version';
 import { hasKeys, keysOf, resealed } from './keys';
 import { isFilesOnly, noteStorable } from '../salts/secret-storage';
-import { awaitingSalt, freshSalt, isBlank, storeSalt, formSalt, storedSpelling } from '../salts/salts';
+import { awaitingSalt, formSalt, generateFormSalt, isBlank, storedSpelling, storeSalt } from '../salts/salts';
 import { sharedVersion } from '../salts/shared-version';
 import { identityOf, randomId } from '../../share/assignment-id';
 import { ensureIdentity, hasSalt } from './assignments';
-import { type FeedbackMessage, feedback } from './form-message';
+import { showFeedback, showRefusal, type FeedbackMessage } from './form-message';
 
 /** What the form still lacks, or null if it is complete. */
 export const missing = computed(() => {
@@ -62,11 +63,15 @@ export const missing = computed(() => {
   return lessons.value.length + ids.length === 0 ? 'Choose at least one lesson, exercise or step.' : null;
 });
 
-/** Empty until loaded. */
-export const bundled = signal<readonly BundledExercise[]>([]);
+const state = {
+  /** Empty until loaded. */
+  bundled: signal<readonly BundledExercise[]>([]),
+};
+
+export const { bundled } = readOnly(state);
 
 export async function loadBundled(): Promise<void> {
-  bundled.value = (await importOrNotify(bundledExercises)) ?? bundled.value;
+  state.bundled.value = (await importOrNotify(bundledExercises)) ?? bundled.value;
 }
 
 /** The kinds of exercise whose answers depend on the salt. */
@@ -86,16 +91,6 @@ export const saltedExercises = computed((): string[] => {
 
 export const unsalted = computed(() => (hasSalt.value ? [] : saltedExercises.value));
 
-export function toggle(chosen: typeof lessons, id: string): void {
-  const now = chosen.value;
-  chosen.value = now.includes(id) ? now.filter((other) => other !== id) : [...now, id];
-}
-
-export function toggleExercise(id: string): void {
-  giveUsualPoints(id);
-  toggle(exercises, id);
-}
-
 /** Builds the assignment and stores its salt. Reports a missing key or exercise, and returns null. */
 export async function assignmentFromForm(): Promise<Assignment | null> {
   const identity = ensureIdentity();
@@ -111,12 +106,12 @@ export async function assignmentFromForm(): Promise<Assignment | null> {
   const shared = awaitingSalt();
   if (shared && shared.key !== key) {
     const text = `Open the private file of “${shared.title}” first. To start over with a new salt, press “Duplicate”.`;
-    feedback.value = { text, good: false };
+    showRefusal(text);
     return null;
   }
 
   if (key === undefined && sharedVersion.value?.key !== undefined) {
-    feedback.value = { text: `Enter the salt of “${sharedVersion.value.title}” first.`, good: false };
+    showRefusal(`Enter the salt of “${sharedVersion.value.title}” first.`);
     return null;
   }
 
@@ -143,8 +138,9 @@ export async function assignmentFromForm(): Promise<Assignment | null> {
 function withHistory(assignment: Assignment): Assignment {
   const form = formNow();
   if (form.version === undefined && isUnchangedSinceEarlierRelease(assignment))
-    version.value = versionOf(form);
-  else if (isEdited(form)) version.value = versionOf(form, [...(form.version?.history ?? []), randomId()]);
+    editForm({ version: versionOf(form) });
+  else if (isEdited(form))
+    editForm({ version: versionOf(form, [...(form.version?.history ?? []), randomId()]) });
 
   const { history } = version.value!;
   return history.length > 0 ? { ...assignment, history } : assignment;
@@ -170,14 +166,13 @@ async function sealOwn(secret: string): Promise<OwnExercise[] | null> {
 async function sealOne(exercise: OwnExercise, secret: string): Promise<string | null> {
   const text = await resealed(exercise.text, secret);
   if (text === null) {
-    feedback.value = {
-      text: `The answers to “${exercise.title}” are encrypted with another salt. Open the file of that assignment here, and enter its salt once.`,
-      good: false,
-    };
+    showRefusal(
+      `The answers to “${exercise.title}” are encrypted with another salt. Open the file of that assignment here, and enter its salt once.`,
+    );
     return null;
   }
   if (isBlank(secret)) {
-    feedback.value = saltRequest(exercise.title);
+    showFeedback(saltRequest(exercise.title));
     return null;
   }
 
@@ -187,7 +182,7 @@ async function sealOne(exercise: OwnExercise, secret: string): Promise<string | 
   // need that one too. If secrets must not be stored, keys that anyone can open must not stay in the form.
   const isOpen = (await keysOf(exercise.text, [])) !== null;
   if (isFilesOnly.value || !isOpen) {
-    ownTasks.value = ownTasks.value.map((one) => (one === exercise ? { ...one, text } : one));
+    editForm({ own: ownTasks.value.map((one) => (one === exercise ? { ...one, text } : one)) });
   }
   return text;
 }
@@ -200,11 +195,10 @@ function saltRequest(exercise: string): FeedbackMessage {
       'You already shared this assignment without one. A salt changes its puzzles, predictions and bug hunts, so students would have to redo them. To avoid that, put the task in a new assignment.',
     );
   }
-  const press = (): void => void (formSalt.value = freshSalt());
   return {
     text: sentences.join(' '),
     good: false,
-    remedy: { text: shared ? 'Add a salt anyway' : 'Add a salt', press },
+    remedy: { text: shared ? 'Add a salt anyway' : 'Add a salt', press: generateFormSalt },
   };
 }
 

@@ -15,7 +15,7 @@ import { markFormDownloaded, ownTasks } from './form';
 import { practiceWarning } from './keys';
 import { hasPrivateFile, savePrivateFile } from './private-file';
 import { rememberShared } from '../salts/shared-version';
-import { type FeedbackMessage, feedback, withWarnings } from './form-message';
+import { showFeedback, withWarnings, type FeedbackMessage } from './form-message';
 import { assignmentFromForm } from './set-up';
 
 export async function copyLink(): Promise<void> {
@@ -26,14 +26,14 @@ export async function copyLink(): Promise<void> {
   );
   const made = await setUp;
   if (made !== null && came?.good) rememberShared(made);
-  if (made !== null && came !== null) feedback.value = came.good ? withPrivateFile(made, came) : came;
+  if (made !== null && came !== null) showFeedback(came.good ? withPrivateFile(made, came) : came);
 }
 
 /** Saves what grading needs, if the assignment is new or changed. A browser may block that, so a button repeats it. */
 function withPrivateFile(made: Assignment, came: FeedbackMessage): FeedbackMessage {
   const save = (): string =>
     `Saved ${savePrivateFile(made)}, which you need to grade. Don’t give it to students.`;
-  const press = (): void => void (feedback.value = { text: save(), good: true });
+  const press = (): void => showFeedback({ text: save(), good: true });
 
   return {
     ...withWarnings(came, made.key !== undefined && practiceWarning(ownTasks.value)),
@@ -83,5 +83,5 @@ export async function saveAssignmentFile(): Promise<void> {
 
   // Without a salt, this file is enough to grade.
   const came = { text, good: true };
-  feedback.value = made.key === undefined ? came : withPrivateFile(made, came);
+  showFeedback(made.key === undefined ? came : withPrivateFile(made, came));
 }

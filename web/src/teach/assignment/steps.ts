@@ -2,17 +2,18 @@
 import { methodsOf, readStep, STEPS, withBodies } from '../../grading/steps';
 import { ASSIGNMENT_LIMITS, idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
 import { programFile, readProgramFile, type SharedProgram } from '../../share/shared-program';
-import { giveUsualPoints, steps } from './form';
+import { editForm, steps } from './form';
 import type { FeedbackMessage } from './form-message';
+import { giveUsualPoints } from './task-edits';
 
 export function removeStep(id: string): void {
-  steps.value = steps.value.filter((step) => idOfStep(step) !== id);
+  editForm({ steps: steps.value.filter((step) => idOfStep(step) !== id) });
 }
 
 export function toggleStep(id: string): void {
   giveUsualPoints(id);
   if (steps.value.some((step) => idOfStep(step) === id)) removeStep(id);
-  else steps.value = [...steps.value, { id }];
+  else editForm({ steps: [...steps.value, { id }] });
 }
 
 /** Bundled steps in their order, then the teacher's own in the order of adding. */
@@ -54,7 +55,9 @@ export function addStep(file: string, text: string): FeedbackMessage {
   const before = steps.value.find((other) => idOfStep(other) === id);
   const replaced = before && 'text' in before && before.text !== added.text && nameOfStep(before.text);
   giveUsualPoints(id);
-  steps.value = before ? steps.value.with(steps.value.indexOf(before), added) : [...steps.value, added];
+  editForm({
+    steps: before ? steps.value.with(steps.value.indexOf(before), added) : [...steps.value, added],
+  });
 
   const instead = replaced ? `. It replaces “${replaced.title}”, which had the same id` : '';
   return { text: `“${title}” is now in your assignment${instead}.`, good: true };

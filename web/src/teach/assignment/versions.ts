@@ -15,6 +15,7 @@ import { idOfExercise, ownTexts, unknownAssignmentFields, type Assignment } from
 import { assignmentFileOf } from '../../share/assignment-link';
 import { digest } from '../../share/digest';
 import { importOrNotify } from '../../state/browser/parts';
+import { readOnly } from '../../state/read-only';
 import { fillInSalt, fittingSalt } from '../salts/salt-files';
 import { isBlank, isOtherSalt, knownSalts, saltOf } from '../salts/salts';
 import { noteStorable } from '../salts/secret-storage';
@@ -27,10 +28,10 @@ import {
 } from './assignments';
 import { compareForms } from './compare-grading';
 import type { AssignmentFile } from './assignment-files';
-import { ownOf, version, type AssignmentForm, type OwnExercise } from './form';
+import { editForm, ownOf, version, type AssignmentForm, type OwnExercise } from './form';
 import type { FeedbackMessage } from './form-message';
 import { historyOf, versionOf } from './form-version';
-import { droppedAssignment } from './graded-assignment';
+import { droppedAssignment, gradeForDropped, gradeForForm } from './graded-assignment';
 import { inUsualOrder, withBudget } from './set-up';
 
 /** Turns an assignment back into the fields of the form that edits it. */
@@ -132,7 +133,7 @@ export async function openInForm(file: AssignmentFile, gradesAlike = false): Pro
   const form: AssignmentForm = { ...formOf(assignment, all), identity };
   form.version = versionOf(form, joinedHistory(assignment.history, gradesAlike ? earlier?.history : []));
   if (!switchTo({ form, salt: known ?? '', shared: assignment })) return null;
-  if (droppedVersionOf(identity)) droppedAssignment.value = null;
+  if (droppedVersionOf(identity)) gradeForForm();
 
   const isSaltKnown = known !== undefined || (await fillInSalt());
   const salted = isSaltKnown ? '' : ' Drop its private file too, or enter the salt.';
@@ -153,10 +154,10 @@ export async function openInForm(file: AssignmentFile, gradesAlike = false): Pro
 export function addHistoryOf(file: Assignment): void {
   const dropped = droppedAssignment.peek();
   if (dropped && droppedVersionOf(identityOf(file))) {
-    droppedAssignment.value = { ...dropped, history: joinedHistory(dropped.history, file.history) };
+    gradeForDropped({ ...dropped, history: joinedHistory(dropped.history, file.history) });
   } else if (file.history) {
     const own = version.peek() ?? UNSAVED;
-    version.value = { ...own, history: joinedHistory(own.history, file.history) };
+    editForm({ version: { ...own, history: joinedHistory(own.history, file.history) } });
   }
 }
 
@@ -170,15 +171,19 @@ export interface VersionQuestion {
   useFile(): Promise<void>;
 }
 
-/** The files that grade differently from the version in use. No totals are saved until the teacher has chosen. */
-export const versionQuestions = signal<readonly VersionQuestion[]>([]);
+const state = {
+  /** The files that grade differently from the version in use. No totals are saved until the teacher has chosen. */
+  versionQuestions: signal<readonly VersionQuestion[]>([]),
+};
+
+export const { versionQuestions } = readOnly(state);
 
 export function askAbout(file: AssignmentFile, useFile: () => Promise<void>): void {
   const stored = browserVersionOf(identityOf(file));
   const inUse = stored ? historyOf(stored.form) : droppedVersionOf(identityOf(file))?.history;
 
   const others = versionQuestions.peek().filter((one) => digestOf(one.file) !== digestOf(file));
-  versionQuestions.value = [...others, { file, isOlder: descendsFrom(inUse, file.history), useFile }];
+  state.versionQuestions.value = [...others, { file, isOlder: descendsFrom(inUse, file.history), useFile }];
 }
 
 export async function answer(question: VersionQuestion, usesFile: boolean): Promise<void> {
@@ -188,7 +193,11 @@ export async function answer(question: VersionQuestion, usesFile: boolean): Prom
   } else if (browserVersionOf(identity)) {
     editAssignment(identity);
     const own = version.peek() ?? UNSAVED;
-    version.value = { ...own, declined: [...own.declined, digestOf(question.file)] };
+    editForm({ version: { ...own, declined: [...own.declined, digestOf(question.file)] } });
   }
-  versionQuestions.value = versionQuestions.peek().filter((one) => one !== question);
+  state.versionQuestions.value = versionQuestions.peek().filter((one) => one !== question);
+}
+
+export function dropVersionQuestions(): void {
+  state.versionQuestions.value = [];
 }

@@ -11,13 +11,14 @@ import { Select } from '../../ui/select';
 import { useId } from '../../ui/use-id';
 import { results } from '../assignment/graded-assignment';
 import { choose } from '../assignment/grading-choices';
-import { dropErrors } from '../submissions/submissions';
+import { showErrors } from '../submissions/submissions';
 import { FilePicker } from '../assignment/parts';
 import {
+  askForEncoding,
   chooseSheet,
-  pastedClassList,
   classListError,
   classListFile,
+  pastedClassList,
   setClassList,
   takeClassList,
   undecodedClassList,
@@ -47,7 +48,7 @@ export function ClassListPart() {
 }
 
 async function takePicked(input: HTMLInputElement): Promise<void> {
-  dropErrors.value = await takeClassList(filesOfInput(input).files);
+  showErrors(await takeClassList(filesOfInput(input).files));
 }
 
 function AddClassList() {
@@ -148,7 +149,7 @@ function FileNote({ of }: { of: ClassList }) {
   return (
     <p class="class-list-note">
       The file is read as {labelOfEncoding(converted.encoding)}, and the gradebook is saved as UTF-8.{' '}
-      <button class="go" ref={button} onClick={() => (undecodedClassList.value = converted.from)}>
+      <button class="go" ref={button} onClick={() => askForEncoding(converted.from)}>
         Change encoding
       </button>
     </p>

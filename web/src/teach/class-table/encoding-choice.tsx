@@ -2,11 +2,11 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { decodedAs, ENCODINGS, labelOfEncoding } from '../../files/encodings';
 import { Select } from '../../ui/select';
-import { dropErrors } from '../submissions/submissions';
+import { showErrors } from '../submissions/submissions';
 import {
+  cancelEncodingChoice,
   chooseEncoding,
   classListFile,
-  undecodedClassList,
   type UndecodedClassList,
 } from '../submissions/class-list-state';
 
@@ -40,11 +40,11 @@ export function EncodingChoice({ of }: { of: UndecodedClassList }) {
       <button
         class="primary"
         disabled={text === null}
-        onClick={() => (dropErrors.value = chooseEncoding(of, encoding))}
+        onClick={() => showErrors(chooseEncoding(of, encoding))}
       >
         Use this encoding
       </button>
-      <button class="quiet" onClick={() => (undecodedClassList.value = null)}>
+      <button class="quiet" onClick={cancelEncodingChoice}>
         Cancel
       </button>
       {text === null ? (

@@ -3,15 +3,14 @@ import { computed } from '@preact/signals';
 import { misplacedIn } from '../../grading/class/submissions/chosen-assignment';
 import { isDerived } from '../../share/assignment-id';
 import { plural } from '../../ui/format';
-import { gradedIdentity, gradedNames, isReadyHomework, results } from '../assignment/graded-assignment';
 import {
-  chooseDropped,
-  chooseOwn,
-  chooseReady,
-  chosenFiles,
   droppedAssignments,
-  gradeAll,
-} from '../submissions/submissions';
+  gradedIdentity,
+  gradedNames,
+  isReadyHomework,
+  results,
+} from '../assignment/graded-assignment';
+import { chooseDropped, chooseOwn, chooseReady, chosenFiles, gradeAll } from '../submissions/submissions';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
 import { isComplete, lacksAssignment } from '../submissions/class-table-state';
 

@@ -12,7 +12,7 @@ import {
 import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
-import { confirmColumns, draftColumns } from '../submissions/class-list-state';
+import { confirmColumns, editColumns } from '../submissions/class-list-state';
 import { awaitsColumns, clues } from '../submissions/class-table-state';
 
 const SHOWN_ROWS = 3;
@@ -20,7 +20,7 @@ const SHOWN_ROWS = 3;
 const MAX_OPTION_LENGTH = 40;
 
 function change(header: number, columns: number[]): void {
-  draftColumns.value = { header, columns };
+  editColumns({ header, columns });
   forgetChoices('column');
 }
 
@@ -39,7 +39,7 @@ export function StudentColumns({ of }: { of: ClassList }) {
   const press = (): void => {
     wasPressed.current = true;
     if (asks) confirmColumns(of);
-    else draftColumns.value = { header, columns: studentColumns };
+    else editColumns({ header, columns: studentColumns });
   };
 
   const matchedBy = `Students are matched by ${nameOfColumns(rows[header] ?? [], studentColumns, ', ')}.`;

@@ -24,7 +24,7 @@ import { MarkForm } from './mark-form';
 import { Override } from './override-form';
 import { overrideItem, overrideTask, setKept } from './overrule';
 import { withoutTables } from '../../share/text-blocks';
-import { openedAnswer, showAnswer, view, writtenAnswersIn, type WrittenAnswer } from './queue';
+import { chooseView, openedAnswer, showAnswer, writtenAnswersIn, type WrittenAnswer } from './queue';
 
 interface MarkingProps {
   cell: Cell;
@@ -100,7 +100,7 @@ function ItemActions({ cell, item, nth }: { cell: Cell; item: Item; nth: number 
         </button>
       ) : null}
       {hasKey(item) ? (
-        <button class="go" onClick={() => (view.value = 'answers')}>
+        <button class="go" onClick={() => chooseView('answers')}>
           The class’s answers
         </button>
       ) : null}

@@ -4,6 +4,7 @@ import { indexBy } from '../../grading/class/names/index-by';
 import { hasText, type Item } from '../../grading/class/marks/items';
 import { answerId, keyOfAnswer, type AnswerId, type Mark } from '../../grading/class/marks/marks';
 import type { Cell } from '../../grading/class/class-table/class-table';
+import { readOnly } from '../../state/read-only';
 import { classTable } from '../submissions/class-table-state';
 
 export interface WrittenAnswer {
@@ -16,13 +17,15 @@ export interface WrittenAnswer {
 
 export type View = 'students' | 'answers' | 'files';
 
-export const view = signal<View>('students');
+const state = {
+  view: signal<View>('students'),
+  /** The file whose cell is open. */
+  openedFile: signal<string | null>(null),
+  /** The `key` of the answer that is being marked. */
+  openedAnswer: signal<string | null>(null),
+};
 
-/** The file whose cell is open. */
-export const openedFile = signal<string | null>(null);
-
-/** The `key` of the answer that is being marked. */
-export const openedAnswer = signal<string | null>(null);
+export const { view, openedFile, openedAnswer } = readOnly(state);
 
 /** A text that is in several uploads appears once. Empty texts need no mark. */
 export function writtenAnswersIn({ files }: Cell): WrittenAnswer[] {
@@ -63,10 +66,14 @@ export function nextUnmarked(): WrittenAnswer | undefined {
   return [...queue.value.slice(at + 1), ...queue.value.slice(0, Math.max(at, 0))].find(isUnmarked);
 }
 
+export function chooseView(chosen: View): void {
+  state.view.value = chosen;
+}
+
 export function show(file: string | null, answer: string | null = null): void {
   batch(() => {
-    openedFile.value = file;
-    openedAnswer.value = answer;
+    state.openedFile.value = file;
+    state.openedAnswer.value = answer;
   });
 }
 

@@ -9,9 +9,14 @@ import { AskFirst } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { useId } from '../../ui/use-id';
+import { readOnly } from '../../state/read-only';
 
-/** The errors of number fields. The task still has their previous values, so it must not be shared meanwhile. */
-export const fieldErrors = signal<readonly { text: string }[]>([]);
+const state = {
+  /** The errors of number fields. The task still has their previous values, so it must not be shared meanwhile. */
+  fieldErrors: signal<readonly { text: string }[]>([]),
+};
+
+export const { fieldErrors } = readOnly(state);
 
 interface NumberProps extends Limits {
   label: string;
@@ -35,8 +40,8 @@ function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
     if (!current?.error) return undefined;
 
     const error = { text: `${label}: ${current.error}` };
-    fieldErrors.value = [...fieldErrors.peek(), error];
-    return () => void (fieldErrors.value = fieldErrors.peek().filter((other) => other !== error));
+    state.fieldErrors.value = [...fieldErrors.peek(), error];
+    return () => void (state.fieldErrors.value = fieldErrors.peek().filter((other) => other !== error));
   }, [current?.error, label]);
 
   function take(text: string): void {

@@ -10,7 +10,7 @@ import { activities, leaveActivity } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import type { DrawnLogs } from '../../state/places/puzzles';
 import { notifyAboutRun, runsSeen } from '../../state/run/run';
-import { teachPart } from '../../state/places/teach-part';
+import { chooseTeachPart } from '../../state/places/teach-part';
 import { openDialog } from '../../ui/dialogs';
 import { parseExercise } from '../assignment/assignment-files';
 import { keysOf } from '../assignment/keys';
@@ -101,7 +101,7 @@ export async function editExercise(text: string): Promise<void> {
   const read = taskIn(text, keys);
   if (read === null) {
     editInForm(text);
-    teachPart.value = 'write';
+    chooseTeachPart('write');
     return;
   }
 

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { randomId } from '../../share/assignment-id';
 import { poll } from '../../state/run/poll';
 import { markDownloaded } from '../../state/browser/saved-work';
-import { teachPart } from '../../state/places/teach-part';
+import { chooseTeachPart } from '../../state/places/teach-part';
 import { openDialog } from '../../ui/dialogs';
 import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';
@@ -55,7 +55,7 @@ async function provedText(of: Task): Promise<string | null> {
 
 function showAssignment(): void {
   closeEditor();
-  teachPart.value = 'set-up';
+  chooseTeachPart('set-up');
   openDialog.value = 'teach';
 }
 

@@ -4,12 +4,12 @@ import type { Assignment } from '../../share/assignment';
 import { isLocalAddress } from '../../share/local-address';
 import { withNewestCases } from '../../share/replica-set';
 import { notify } from '../../state/browser/notices';
-import { teachPart } from '../../state/places/teach-part';
+import { chooseTeachPart } from '../../state/places/teach-part';
 import { copyOfAssignment, switchTo } from '../assignment/assignments';
 import { Feedback } from '../assignment/parts';
 import { bundled } from '../assignment/set-up';
 import { copyAssignment } from '../assignment/share';
-import { feedback, type FeedbackMessage } from '../assignment/form-message';
+import { showFeedback, type FeedbackMessage } from '../assignment/form-message';
 import { formOf } from '../assignment/versions';
 
 interface HomeworkProps {
@@ -60,11 +60,11 @@ function makePrivateCopy(homework: Assignment): void {
   );
   if (!switchTo(copy)) return;
 
-  teachPart.value = 'set-up';
-  feedback.value = {
+  chooseTeachPart('set-up');
+  showFeedback({
     text: 'This copy is yours, and has its own salt. Each task’s row says whether students can still copy or reveal its answer.',
     good: true,
-  };
+  });
 
   // The pressed button goes away with its tab, and may have been far down the page.
   const place = document.querySelector<HTMLElement>('.place-body');

@@ -8,7 +8,7 @@ import { Picture } from '../../panels/gallery/picture';
 import type { Assignment } from '../../share/assignment';
 import { PARTS } from '../../site/catalog';
 import { chapterNumber, LECTURE_LINK, LECTURE_NOTES_LINK } from '../../state/learner/essay';
-import { teachPart } from '../../state/places/teach-part';
+import { chooseTeachPart } from '../../state/places/teach-part';
 import { DropHere } from '../../ui/drop-here';
 import { manualAddress } from '../../ui/manual-topics';
 import { plural } from '../../ui/format';
@@ -29,7 +29,7 @@ const COVERS = [
 ];
 
 function grade(found: Found): void {
-  teachPart.value = 'submissions';
+  chooseTeachPart('submissions');
   void addDroppedFiles(found);
 }
 

@@ -10,7 +10,7 @@ import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { download, fileName } from '../../ui/download';
 import { isFilesOnly, setFilesOnly } from './secret-storage';
-import { markSaltDownloaded, publishedSalts, formSalt, saltOf, storeSalt } from './salts';
+import { changeFormSalt, markSaltDownloaded, publishedSalts, saltOf, storeSalt } from './salts';
 import { sharedVersion } from './shared-version';
 
 /** A larger file cannot be a salt. */
@@ -83,7 +83,7 @@ export async function fillInSalt(salts?: Iterable<string>): Promise<boolean> {
   if (spelling === undefined || sharedVersion.peek()?.key !== shared.key) return false;
 
   storeSalt(shared.title, shared.key, spelling);
-  formSalt.value = spelling;
+  changeFormSalt(spelling);
   return true;
 }
 

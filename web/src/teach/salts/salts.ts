@@ -8,6 +8,7 @@ import { examine } from '../../lessons/exercise/examiner';
 import type { Assignment } from '../../share/assignment';
 import { spellingFor } from '../../share/salt-spellings';
 import { markDownloaded } from '../../state/browser/saved-work';
+import { readOnly } from '../../state/read-only';
 import { isFilesOnly, readSecret, SALT_LIST_KEY, SALT_PREFIX, saltKeys, writeSecret } from './secret-storage';
 import { sharedVersion } from './shared-version';
 
@@ -19,14 +20,25 @@ const MAX_SALTS = 200;
 
 const storedSalt = computed(() => readSecret(CURRENT_KEY) ?? '');
 
-/** The salt of the assignment being set up. */
-export const formSalt = signal(storedSalt.peek());
+const state = {
+  /** The salt of the assignment being set up. */
+  formSalt: signal(storedSalt.peek()),
+};
 
-effect(() => void (formSalt.value = storedSalt.value));
+export const { formSalt } = readOnly(state);
+
+// All tabs share the salt: it follows the stored one, and a change in this tab is stored.
+effect(() => changeFormSalt(storedSalt.value));
 effect(() => {
   const typed = formSalt.value;
   if (typed !== storedSalt.peek()) untracked(() => writeSecret(CURRENT_KEY, typed || null));
 });
+
+export function changeFormSalt(salt: string): void {
+  state.formSalt.value = salt;
+}
+
+export const generateFormSalt = (): void => changeFormSalt(freshSalt());
 
 /** Holds the salt of an assignment that is not in the form. */
 export const saltKeyOf = (identity: string) => `${CURRENT_KEY} ${identity}` as const;
@@ -77,7 +89,7 @@ export const hasStoredSalts = (): boolean =>
 
 /** Clears all stored salts, for shared computers. */
 export function forgetSalts(): void {
-  formSalt.value = '';
+  changeFormSalt('');
   for (const key of otherSaltKeys()) writeSecret(key, null);
   writeSecret(PUBLISHED_KEY, null);
 }

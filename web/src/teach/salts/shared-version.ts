@@ -6,6 +6,7 @@ import { signal } from '@preact/signals';
 import type { Assignment } from '../../share/assignment';
 import { assignmentFileOf, readAssignmentFile } from '../../share/assignment-link';
 import { writeStorage, readStorage } from '../../state/browser/storage';
+import { readOnly } from '../../state/read-only';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 
@@ -16,10 +17,14 @@ function readStored(key: string = STORAGE_KEY): Assignment | null {
   return 'place' in assignment ? null : assignment;
 }
 
-export const sharedVersion = signal(readStored());
+const state = {
+  sharedVersion: signal(readStored()),
+};
+
+export const { sharedVersion } = readOnly(state);
 
 export function rememberShared(assignment: Assignment | null): void {
-  sharedVersion.value = assignment;
+  state.sharedVersion.value = assignment;
   writeStorage(STORAGE_KEY, assignment && assignmentFileOf(assignment));
 }
 
@@ -40,6 +45,6 @@ export function lastSharedVersion(identity: string | undefined): Assignment | nu
 
 if (typeof addEventListener === 'function') {
   addEventListener('storage', ({ key }) => {
-    if (key === STORAGE_KEY) sharedVersion.value = readStored();
+    if (key === STORAGE_KEY) state.sharedVersion.value = readStored();
   });
 }

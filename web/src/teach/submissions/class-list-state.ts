@@ -17,6 +17,7 @@ import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import type { Dropped } from '../../panels/files/dropped';
 import { digest } from '../../share/digest';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { readOnly } from '../../state/read-only';
 import { forgetChoices } from '../assignment/grading-choices';
 
 /** A file that is not in Unicode. */
@@ -35,12 +36,20 @@ interface ClassListFile {
   converted?: { from: UndecodedClassList; encoding: Encoding };
 }
 
-/** At most one of these two is in use. */
-export const classListFile = signal<ClassListFile | null>(null);
-export const pastedClassList = signal('');
+const state = {
+  /** At most one of these two is in use. */
+  classListFile: signal<ClassListFile | null>(null),
+  pastedClassList: signal(''),
+  /** The file whose encoding the page is asking for. Meanwhile, the previous class list stays. */
+  undecodedClassList: signal<UndecodedClassList | null>(null),
+  /** The columns while the teacher changes them. */
+  draftColumns: signal<ColumnChoice | null>(null),
+  /** The doubts that the teacher saw when she confirmed this class list's columns. Remembered columns come with none. */
+  confirmedDoubts: signal<readonly string[]>([]),
+};
 
-/** The file whose encoding the page is asking for. Meanwhile, the previous class list stays. */
-export const undecodedClassList = signal<UndecodedClassList | null>(null);
+export const { classListFile, pastedClassList, undecodedClassList, draftColumns, confirmedDoubts } =
+  readOnly(state);
 
 const pasted = computed(() =>
   pastedClassList.value.trim() === '' ? null : readPastedList(pastedClassList.value),
@@ -57,7 +66,7 @@ export const classListError = computed(() => (pasted.value && 'place' in pasted.
 
 export function chooseSheet(name: string): void {
   const file = classListFile.value!;
-  classListFile.value = {
+  state.classListFile.value = {
     ...file,
     chosen: file.classLists.find(({ worksheet }) => worksheet?.name === name)!,
   };
@@ -65,25 +74,19 @@ export function chooseSheet(name: string): void {
 
 export function setClassList(text: string, file: ClassListFile | null = null): void {
   batch(() => {
-    pastedClassList.value = text;
-    classListFile.value = file;
-    undecodedClassList.value = null;
+    state.pastedClassList.value = text;
+    state.classListFile.value = file;
+    state.undecodedClassList.value = null;
     forgetColumns();
   });
 }
 
 /** The choices for one list or sheet do not hold for another. */
 export function forgetColumns(): void {
-  draftColumns.value = null;
-  confirmedDoubts.value = [];
+  state.draftColumns.value = null;
+  state.confirmedDoubts.value = [];
   forgetChoices('column', 'outOf', 'replaced');
 }
-
-/** The columns while the teacher changes them. */
-export const draftColumns = signal<ColumnChoice | null>(null);
-
-/** The doubts that the teacher saw when she confirmed this class list's columns. Remembered columns come with none. */
-export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** The confirmed columns are stored under a hash of the header row, or else of the first row. This lists the keys. */
 const recordKeysOf = (rows: ClassList['rows']) =>
@@ -100,6 +103,10 @@ export function confirmedColumnsOf({ rows }: ClassList): ColumnChoice | undefine
   return undefined;
 }
 
+export function editColumns(choice: ColumnChoice): void {
+  state.draftColumns.value = choice;
+}
+
 export function confirmColumns({ rows, header, studentColumns: columns, doubts }: ClassList): void {
   const keys = recordKeysOf(rows);
   const firstFilled = rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row));
@@ -109,8 +116,8 @@ export function confirmColumns({ rows, header, studentColumns: columns, doubts }
   batch(() => {
     for (const key of keys.filter((one) => readWork(one) !== null)) writeWork(key, null);
     writeWork(keys[own]!, record, { asksBeforeClosing: false });
-    draftColumns.value = null;
-    confirmedDoubts.value = doubts;
+    state.draftColumns.value = null;
+    state.confirmedDoubts.value = doubts;
   });
 }
 
@@ -155,12 +162,20 @@ export async function takeClassList(files: readonly Dropped[]): Promise<string[]
     if (!(failure instanceof UnknownEncoding))
       return [`${name}: ${(failure as Error).message}. ${PASTE_INSTEAD}`];
 
-    undecodedClassList.value = { name, bytes };
+    askForEncoding({ name, bytes });
     return [];
   }
 }
 
 const PASTE_INSTEAD = 'You can also copy its cells, and paste them as your class list.';
+
+export function askForEncoding(file: UndecodedClassList): void {
+  state.undecodedClassList.value = file;
+}
+
+export function cancelEncodingChoice(): void {
+  state.undecodedClassList.value = null;
+}
 
 /** Returns the errors. The encoding must fit the file. */
 export function chooseEncoding(from: UndecodedClassList, encoding: Encoding): string[] {

@@ -14,8 +14,8 @@ import { missingWithPoints, classTableOf } from '../../grading/class/class-table
 import { tableAsCsv } from '../../grading/class/class-table/table-csv';
 import { cluesOf } from '../../grading/class/students/students';
 import { matchedWorkIn } from '../../grading/class/class-table/suggestions';
-import { asCsvFile } from '../../grading/results';
 import { STEPS } from '../../grading/steps';
+import { asCsvFile } from '../../grading/compare-results';
 import { identityOf } from '../../share/assignment-id';
 import { generatedSetOf } from '../../share/generated-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../../share/assignment';

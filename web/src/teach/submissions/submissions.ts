@@ -33,11 +33,16 @@ import {
 } from '../assignment/assignment-files';
 import {
   droppedAssignment,
+  droppedAssignments,
+  earlierTexts,
+  forgetResultsAndAssignments,
   gradedIdentity,
   gradedNames,
-  earlierTexts,
+  gradeForDropped,
+  gradeForForm,
   isReadyHomework,
   results,
+  showResults,
 } from '../assignment/graded-assignment';
 import { forgetTableChoices } from '../assignment/grading-choices';
 import { judgeAll } from './judges';
@@ -50,11 +55,12 @@ import { awaitingSalt, isBlank, formSalt, saltOf, storedSpelling, spellingOfKey 
 import { bundled, dependsOnSalt, tasksInForm } from '../assignment/set-up';
 import { withZipsApart, withZipsOpened, type DatedFile } from './zipped';
 import { assignmentNamedIn, identityOf, randomId, type AssignmentName } from '../../share/assignment-id';
+import { readOnly } from '../../state/read-only';
 import { browserVersionOf, editAssignment } from '../assignment/assignments';
 import { formNow, idsInForm } from '../assignment/form';
 import type { FeedbackMessage } from '../assignment/form-message';
 import { addTaskFile } from '../assignment/read-files';
-import { addHistoryOf, askAbout, openInForm, relationOf, versionQuestions } from '../assignment/versions';
+import { addHistoryOf, askAbout, dropVersionQuestions, openInForm, relationOf } from '../assignment/versions';
 import { lastSharedVersion } from '../salts/shared-version';
 
 /** The least time between table updates, in ms. */
@@ -80,35 +86,47 @@ export const chosenFiles = computed(() =>
 export const chosenResults = computed(() => chosenFiles.value.results);
 export const unmarkedRows = computed(() => rowsOf(chosenResults.value));
 
-/** By identity, the latest version of each assignment whose file was dropped, so that the teacher can return to it. */
-export const droppedAssignments = signal<ReadonlyMap<string, DroppedAssignment>>(new Map());
-
-droppedAssignment.subscribe((assignment) => {
-  if (assignment?.file)
-    droppedAssignments.value = new Map(droppedAssignments.peek()).set(identityOf(assignment), assignment);
-});
-
 /** The date of the student's first answer, to detect last year's marks. Marks from a dropped file always apply. */
 export function startedAt({ file }: Result, mark: Mark): number | undefined {
   const isDropped = marksRead.value.some((one) => keyOfMark(one) === keyOfMark(mark));
   return isDropped ? undefined : submissions.get(file)?.startedAt;
 }
 
-export const progress = signal<{ done: number; all: number } | null>(null);
+const state = {
+  progress: signal<{ done: number; all: number } | null>(null),
+  preparing: signal<string | null>(null),
+  /** The number of submissions left unjudged after a cancel. */
+  notJudged: signal(0),
+  /** The dropped tasks that were in no assignment, by id. */
+  droppedTasks: signal<ReadonlyMap<string, string>>(new Map()),
+  /** What became of the last dropped file of a known assignment or task. */
+  editNote: signal<FeedbackMessage | null>(null),
+  /** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
+  linked: signal<ReadonlyMap<string, string>>(new Map()),
+  /** The marks in the last dropped file that had any. */
+  marksRead: signal<readonly Mark[]>([]),
+  /** Errors about the dropped files. */
+  dropErrors: signal<readonly string[]>([]),
+  /** The salt that the results were judged with. */
+  judgedWith: signal<string | null>(null),
+  /** A warning, if the salt used for judging does not match the assignment. */
+  wrongSalt: signal<string | null>(null),
+};
+
+export const {
+  progress,
+  preparing,
+  notJudged,
+  droppedTasks,
+  editNote,
+  linked,
+  marksRead,
+  dropErrors,
+  judgedWith,
+  wrongSalt,
+} = readOnly(state);
+
 /** What the page is doing with dropped files before it grades them. */
-export const preparing = signal<string | null>(null);
-/** The number of submissions left unjudged after a cancel. */
-export const notJudged = signal(0);
-/** The dropped tasks that were in no assignment, by id. */
-export const droppedTasks = signal<ReadonlyMap<string, string>>(new Map());
-/** What became of the last dropped file of a known assignment or task. */
-export const editNote = signal<FeedbackMessage | null>(null);
-/** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
-export const linked = signal<ReadonlyMap<string, string>>(new Map());
-/** The marks in the last dropped file that had any. */
-export const marksRead = signal<readonly Mark[]>([]);
-/** Errors about the dropped files. */
-export const dropErrors = signal<readonly string[]>([]);
 
 /** The salt that was typed, or stored for the dropped assignment, and the assignment that was being graded then. */
 const typedSalt = signal<{ text: string; identity: string | undefined } | null>(null);
@@ -121,9 +139,6 @@ export const gradingSalt = computed(() =>
 export function typeSalt(text: string): void {
   typedSalt.value = { text, identity: gradedIdentity() };
 }
-
-/** The salt that the results were judged with. */
-export const judgedWith = signal<string | null>(null);
 
 /** Everything besides the salt that decides a verdict: the texts of the teacher's tasks, with their answer keys. */
 const taskTexts = computed(() => {
@@ -143,9 +158,6 @@ export const regradeAfterEdits = (): (() => void) =>
   effect(() => {
     if (isOutdated.value && preparing.value === null) untracked(() => void gradeAll());
   });
-
-/** A warning, if the salt used for judging does not match the assignment. */
-export const wrongSalt = signal<string | null>(null);
 
 const needsSalt = ({ kind, exercise }: Result): boolean => dependsOnSalt(kind) && !linked.value.has(exercise);
 
@@ -178,15 +190,17 @@ if (typeof addEventListener === 'function') {
 
 /** Loads the WebAssembly core on this thread, because the table calls it synchronously. Returns false if that fails. */
 async function loadCore(): Promise<boolean> {
-  preparing.value = 'Reading the files…';
+  state.preparing.value = 'Reading the files…';
   try {
     await loadPlaygroundCoreOnPage();
     return true;
   } catch {
-    dropErrors.value = ['The grader could not be loaded. Check your connection, and drop the files again.'];
+    state.dropErrors.value = [
+      'The grader could not be loaded. Check your connection, and drop the files again.',
+    ];
     return false;
   } finally {
-    preparing.value = null;
+    state.preparing.value = null;
   }
 }
 
@@ -196,18 +210,18 @@ export async function addDroppedFiles(found: Found): Promise<void> {
 
   const saltFiles = found.files.filter(isSaltFile);
   const classLists = classListsAmong(found.files).filter((file) => !saltFiles.includes(file));
-  dropErrors.value = await takeClassList(classLists);
+  state.dropErrors.value = await takeClassList(classLists);
   const files = found.files.filter((file) => !classLists.includes(file) && !saltFiles.includes(file));
 
   // A class list changes no verdict.
   if (classLists.length > 0 && classLists.length === found.files.length) return;
-  preparing.value = 'Reading the files…';
+  state.preparing.value = 'Reading the files…';
   try {
     await takeFiles({ ...found, files });
     // This comes last, or a student's salt could make the page trust a student's assignment file.
     await takeSalt(saltFiles);
   } finally {
-    preparing.value = null;
+    state.preparing.value = null;
   }
   await gradeAll();
 }
@@ -227,7 +241,7 @@ async function takeFiles(found: Found): Promise<void> {
   let opened = 0;
   const { metadata, skipped, unread, ...unpacked } = await withZipsOpened(found, async () => {
     if (++opened % READ_BATCH !== 0) return;
-    preparing.value = `Unpacked ${plural(opened, 'zip')}…`;
+    state.preparing.value = `Unpacked ${plural(opened, 'zip')}…`;
     // Unpacking in memory never waits, so the page would not get to draw.
     await new Promise((resume) => setTimeout(resume));
   });
@@ -243,7 +257,7 @@ async function takeFiles(found: Found): Promise<void> {
 
   const listed = await readMetadata(metadata);
   submitters = new Map([...listed.submitters, ...submitters]);
-  dropErrors.value = [
+  state.dropErrors.value = [
     ...dropErrors.value,
     ...listed.warnings,
     ...(skipped.length > 0 ? [`${skippedMessage(skipped.length)}.`] : []),
@@ -256,7 +270,7 @@ async function takeFiles(found: Found): Promise<void> {
   const names: AssignmentName[] = [];
   const others: Dropped[] = [];
   for (let first = 0; first < files.length; first += READ_BATCH) {
-    preparing.value = `Read ${count(first)} of ${plural(files.length, 'file')}…`;
+    state.preparing.value = `Read ${count(first)} of ${plural(files.length, 'file')}…`;
     const some = files.slice(first, first + READ_BATCH);
     const texts = await Promise.all(some.map(beginningOf));
     for (const [nth, one] of some.entries()) {
@@ -278,7 +292,7 @@ async function takeFiles(found: Found): Promise<void> {
   // The other files may be the teacher's assignments, tasks and marks. Beside submissions, they may be a student's.
   const hasNoSubmissions = others.length === files.length;
   const given = await assignmentFilesIn(others, hasNoSubmissions, gradingSalt.value);
-  dropErrors.value = [...dropErrors.value, ...given.wrong];
+  state.dropErrors.value = [...dropErrors.value, ...given.wrong];
 
   const { assignments } = given;
   const isSuperseded = (assignment: Assignment): boolean =>
@@ -289,7 +303,7 @@ async function takeFiles(found: Found): Promise<void> {
   for (const task of given.tasks) await takeTask(task);
 
   if (given.marks.length > 0) {
-    marksRead.value = given.marks;
+    state.marksRead.value = given.marks;
     storeFromFile(given.marks);
   }
   if (isFirstDrop && assignments.length === 0 && droppedAssignment.value === null) chooseAssignment(names);
@@ -307,10 +321,10 @@ async function takeAssignment(assignment: AssignmentFile): Promise<void> {
   const relation = await relationOf(assignment);
 
   async function useFile(): Promise<void> {
-    if (!isStored) droppedAssignment.value = assignment;
+    if (!isStored) gradeForDropped(assignment);
     const opened = isStored && (await openInForm(assignment));
     if (opened)
-      editNote.value = { ...opened, text: `${assignment.file} has replaced this browser’s version.` };
+      state.editNote.value = { ...opened, text: `${assignment.file} has replaced this browser’s version.` };
     await typeSaltOf(assignment);
   }
 
@@ -319,10 +333,10 @@ async function takeAssignment(assignment: AssignmentFile): Promise<void> {
 
   if (relation === 'same') {
     addHistoryOf(assignment);
-    editNote.value = { text: `${assignment.file} grades like the version in use.`, good: true };
+    state.editNote.value = { text: `${assignment.file} grades like the version in use.`, good: true };
   }
   if (relation === 'declined')
-    editNote.value = {
+    state.editNote.value = {
       text: `You kept this browser’s version instead of ${assignment.file}. To change that, open the file under “Your assignments”.`,
       good: true,
     };
@@ -342,14 +356,14 @@ async function typeSaltOf(assignment: Assignment): Promise<void> {
 async function takeTask({ file, id, text }: TaskFile): Promise<void> {
   const dropped = droppedAssignment.value;
   if (dropped && idsOfTasks(dropped).includes(id)) {
-    droppedAssignment.value = {
+    gradeForDropped({
       ...withTask(dropped, id, text),
       history: [...(dropped.history ?? []), randomId()],
-    };
+    });
   } else if (!dropped && idsInForm(formNow()).includes(id)) {
-    editNote.value = await addTaskFile(file, text);
+    state.editNote.value = await addTaskFile(file, text);
   } else {
-    droppedTasks.value = new Map(droppedTasks.value).set(id, text);
+    state.droppedTasks.value = new Map(droppedTasks.value).set(id, text);
   }
 }
 
@@ -366,19 +380,19 @@ function chooseAssignment(names: readonly AssignmentName[]): void {
 export function chooseOwn(identity: string): void {
   batch(() => {
     editAssignment(identity);
-    droppedAssignment.value = null;
+    gradeForForm();
     if (typedSalt.value?.identity !== identity && !isBlank(formSalt.value)) typedSalt.value = null;
   });
 }
 
 export async function chooseDropped(assignment: DroppedAssignment): Promise<void> {
-  droppedAssignment.value = assignment;
+  gradeForDropped(assignment);
   await typeSaltOf(assignment);
 }
 
 /** Leaves the teacher's form and her salt alone. */
 export function chooseReady(homework: Assignment): void {
-  droppedAssignment.value = { ...homework, file: null };
+  gradeForDropped({ ...homework, file: null });
 }
 
 /** The text of the submission with this name in the table; null if it has none. */
@@ -388,8 +402,13 @@ export async function textOfSubmission(name: string): Promise<string | null> {
   return typeof text === 'string' ? text : null;
 }
 
+/** Replaces the errors about the last drop. */
+export function showErrors(errors: readonly string[]): void {
+  state.dropErrors.value = errors;
+}
+
 function addError(about: string): void {
-  dropErrors.value = [...dropErrors.value, about];
+  state.dropErrors.value = [...dropErrors.value, about];
 }
 
 /** Keeps different files with the same name apart. The same file dropped twice counts once. Returns the name in the table. */
@@ -417,8 +436,8 @@ export async function gradeAll(): Promise<void> {
   let nextUpdate = started + wait;
   const show = (): void =>
     batch(() => {
-      results.value = judged.filter((result) => result !== undefined);
-      progress.value = { done, all: submissions.size };
+      showResults(judged.filter((result) => result !== undefined));
+      state.progress.value = { done, all: submissions.size };
     });
   show();
 
@@ -435,7 +454,7 @@ export async function gradeAll(): Promise<void> {
     });
   }
 
-  judgedWith.value = gradingSalt.value;
+  state.judgedWith.value = gradingSalt.value;
   judgedTaskTexts.value = taskTexts.value;
   const earlier = earlierTexts.value;
   const key = (droppedAssignment.value ?? awaitingSalt())?.key;
@@ -448,8 +467,8 @@ export async function gradeAll(): Promise<void> {
   // A newer call may have taken over.
   if (cancel !== cancelling.signal) return;
 
-  wrongSalt.value = saltProblem;
-  linked.value = byLink;
+  state.wrongSalt.value = saltProblem;
+  state.linked.value = byLink;
   const jobs = [...submissions].map(([name, dropped]) => ({ name, text: () => beginningOf(dropped) }));
   const judging = {
     salts: spellingsOf(gradingSalt.value, spelling),
@@ -467,15 +486,15 @@ export async function gradeAll(): Promise<void> {
       const now = performance.now();
       const timeLeft = ((now - started) / done) * (submissions.size - done);
       if (now >= nextUpdate && timeLeft > wait) updateTable();
-      else if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
+      else if (done % PROGRESS_STEP === 0) state.progress.value = { done, all: submissions.size };
     },
   };
   await judgeAll(jobs, judging, () => new CoreWorker());
   if (cancel !== cancelling.signal) return;
   batch(() => {
     show();
-    progress.value = null;
-    notJudged.value = submissions.size - done;
+    state.progress.value = null;
+    state.notJudged.value = submissions.size - done;
   });
 }
 
@@ -539,19 +558,17 @@ export function clear(): void {
   batch(() => {
     setClassList('');
     forgetTableChoices();
-    results.value = [];
+    forgetResultsAndAssignments();
+    dropVersionQuestions();
     skippedFiles.value = [];
-    notJudged.value = 0;
-    marksRead.value = [];
-    progress.value = null;
-    droppedAssignment.value = null;
-    droppedAssignments.value = new Map();
-    editNote.value = null;
-    versionQuestions.value = [];
-    droppedTasks.value = new Map();
-    dropErrors.value = [];
-    wrongSalt.value = null;
-    judgedWith.value = null;
+    state.notJudged.value = 0;
+    state.marksRead.value = [];
+    state.progress.value = null;
+    state.editNote.value = null;
+    state.droppedTasks.value = new Map();
+    state.dropErrors.value = [];
+    state.wrongSalt.value = null;
+    state.judgedWith.value = null;
     judgedTaskTexts.value = null;
   });
 }

@@ -11,8 +11,9 @@ import { findActivity } from '../../site/catalog';
 import { notifyError } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
-import { giveUsualPoints, ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/form';
+import { editForm, ownOf, ownTasks, type OwnExercise } from '../assignment/form';
 import { FACTS_OF_DRAWING, FACTS_OF_WHAT_IF } from '../assignment/task-facts';
+import { giveUsualPoints, removeOwn } from '../assignment/task-edits';
 import { TaskRow } from './task-row';
 
 const DrawingForm = onDemand(() => import('../../puzzles/exam/drawing-form').then((m) => m.DrawingForm));
@@ -23,7 +24,7 @@ const chosen = (kind: SingleQuestion['kind']) =>
 
 function addQuestion(question: SingleQuestion): void {
   giveUsualPoints(question.id);
-  ownTasks.value = [...ownTasks.value, ...ownOf(textOfQuestion(question))];
+  editForm({ own: [...ownTasks.value, ...ownOf(textOfQuestion(question))] });
 }
 
 /** The lowest number that makes an unused id. */

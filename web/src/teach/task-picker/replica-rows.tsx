@@ -10,10 +10,10 @@ import {
 } from '../../share/replica-set';
 import type { ChapterId } from '../../state/learner/essay';
 import { Select } from '../../ui/select';
-import { exercises, replaceExercise } from '../assignment/form';
+import { exercises } from '../assignment/form';
 import { REPLICA_OFFERS } from '../assignment/replica-offers';
-import { toggleExercise } from '../assignment/set-up';
 import { factsOfCases } from '../assignment/task-facts';
+import { replaceExercise, toggleExercise } from '../assignment/task-edits';
 import { TaskRow } from './task-row';
 
 const COUNTS = Array.from({ length: MAX_CASES / 2 }, (_, nth) => String(2 * (nth + 1)));

@@ -18,14 +18,14 @@ import { questionIn } from '../../share/single-question';
 import { KIND_NAMES, type Activity } from '../../site/activity';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
-import { budgets, exercises, lessons, ownTasks, replaceExercise, steps } from '../assignment/form';
+import { budgets, exercises, lessons, ownTasks, steps } from '../assignment/form';
 import { removeTask } from '../assignment/earlier-tasks';
 import { removeStep, toggleStep } from '../assignment/steps';
 import { FilePicker } from '../assignment/parts';
 import { QuestionAdders, OwnQuestions } from './question-lists';
 import { hasSalt } from '../assignment/assignments';
 import { addFiles } from '../assignment/read-files';
-import { bundled, toggle, toggleExercise } from '../assignment/set-up';
+import { bundled } from '../assignment/set-up';
 import {
   factsOfExercise,
   factsOfOwnTask,
@@ -35,6 +35,7 @@ import {
 } from '../assignment/task-facts';
 import { importOrNotify } from '../../state/browser/parts';
 import { hasKeys } from '../assignment/keys';
+import { changeBudget, replaceExercise, toggleExercise, toggleLesson } from '../assignment/task-edits';
 import { TaskRow } from './task-row';
 
 /** The core's limits. */
@@ -56,7 +57,7 @@ export function LessonRow({ activity }: RowProps) {
       about={aboutOf(activity)}
       facts={factsOfLesson(minutes)}
       previewed={{ lesson: id }}
-      choice={{ on: lessons.value.includes(id), toggle: () => toggle(lessons, id) }}
+      choice={{ on: lessons.value.includes(id), toggle: () => toggleLesson(id) }}
     />
   );
 }
@@ -68,7 +69,7 @@ export function ExerciseRow({ activity }: RowProps) {
   const replaced = ownTasks.value.some((other) => other.id === id);
   const now = budgets.value[id] ?? budget;
   const set = (what: Partial<Budget>): void => {
-    if (now) budgets.value = { ...budgets.value, [id]: { ...now, ...what } };
+    if (now) changeBudget(id, { ...now, ...what });
   };
   return (
     <TaskRow

@@ -10,7 +10,7 @@ import { exercises, lessons, ownTasks, steps } from '../assignment/form';
 import { taskFor, WhatIfRow } from './question-lists';
 import { hasReplicaRows, ReplicaRows } from './replica-rows';
 import { ExerciseRow, LessonRow, Own, OwnRows, PuzzleRow, StepRow } from './task-lists';
-import { isPicking } from './task-row';
+import { isPicking, startPicking, stopPicking } from './task-row';
 
 const ASSIGNABLE = ACTIVITIES.filter(({ isAssignable }) => isAssignable);
 
@@ -21,13 +21,13 @@ const showsReplicaRows = (chapter: ChapterId): boolean =>
 
 /** The whole list takes the place of the chosen tasks, so that ticking one moves no row above it. */
 export function Tasks() {
-  useLayoutEffect(() => () => void (isPicking.value = false), []);
+  useLayoutEffect(() => stopPicking, []);
 
   return (
     <>
       <div class="tasks-head">
         <h3>{isPicking.value ? 'Tick the tasks to assign' : 'Tasks'}</h3>
-        <button class="primary" onClick={() => (isPicking.value = !isPicking.value)}>
+        <button class="primary" onClick={isPicking.value ? stopPicking : startPicking}>
           {isPicking.value ? 'Done' : 'Add a task'}
         </button>
       </div>

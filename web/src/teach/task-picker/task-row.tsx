@@ -5,14 +5,28 @@ import { DEFAULT_POINTS, MAX_POINTS } from '../../share/assignment';
 import { AskFirst, NumberField } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
+import { readOnly } from '../../state/read-only';
 import { points } from '../assignment/form';
 import type { TaskFacts } from '../assignment/task-facts';
+import { givePoints } from '../assignment/task-edits';
 import type { Previewed } from './task-preview';
 
 const TaskPreview = onDemand(() => import('./task-preview').then((m) => m.TaskPreview));
 
-/** Whether the form lists every task with a checkbox. Otherwise it lists only the chosen ones. */
-export const isPicking = signal(false);
+const state = {
+  /** Whether the form lists every task with a checkbox. Otherwise it lists only the chosen ones. */
+  isPicking: signal(false),
+};
+
+export const { isPicking } = readOnly(state);
+
+export function startPicking(): void {
+  state.isPicking.value = true;
+}
+
+export function stopPicking(): void {
+  state.isPicking.value = false;
+}
 
 interface TaskRowProps {
   title: string;
@@ -97,7 +111,7 @@ export function TaskRow({
             value={points.value.get(graded) ?? DEFAULT_POINTS}
             min={0}
             max={MAX_POINTS}
-            set={(maxPoints) => void (points.value = new Map(points.value).set(graded, maxPoints))}
+            set={(maxPoints) => givePoints(graded, maxPoints)}
           />
           {children}
           {edit && (

@@ -11,6 +11,7 @@ import { openDialog } from '../../ui/dialogs';
 import { download } from '../../ui/download';
 import { markDownloaded, sharedText } from '../../state/browser/saved-work';
 import { settings } from '../../state/run/run';
+import { readOnly } from '../../state/read-only';
 import { parseExercise } from '../assignment/assignment-files';
 import { copyAssignment } from '../assignment/share';
 import type { FeedbackMessage } from '../assignment/form-message';
@@ -36,26 +37,34 @@ const DEBOUNCE_MS = 300;
 
 export const EXAMPLE: string = example;
 
-export const draft = sharedText(STORAGE_KEY, EXAMPLE);
+export type View = 'stage' | 'form' | 'json' | 'step';
 
-/** Earlier drafts that were replaced as a whole, newest last. */
-export const replaced = signal<readonly string[]>([]);
+const state = {
+  draft: sharedText(STORAGE_KEY, EXAMPLE),
+  view: signal<View>('stage'),
+  /** Earlier drafts that were replaced as a whole, newest last. */
+  replaced: signal<readonly string[]>([]),
+  /** Counts replacements, so that the form resets for each exercise. */
+  replaceCount: signal(0),
+  /** The core's result for the draft, or null until known. */
+  validation: signal<{ opened: OpenExercise; warnings: string[] } | { wrong: BadInput } | null>(null),
+  /** The error to jump to in the JSON editor. */
+  errorToShow: signal<BadInput | null>(null),
+};
 
-/** Counts replacements, so that the form resets for each exercise. */
-export const replaceCount = signal(0);
+export const { draft, view, replaced, replaceCount, validation, errorToShow } = readOnly(state);
 
 /** The parsed draft, or null if it is not a JSON object. */
 export const written = computed(() => objectIn(draft.value));
 
-/** The core's result for the draft, or null until known. */
-export const validation = signal<{ opened: OpenExercise; warnings: string[] } | { wrong: BadInput } | null>(
-  null,
-);
+export function typeDraft(text: string): void {
+  state.draft.value = text;
+}
 
 /** Sets the value at a path. `undefined` removes it. */
 export function write(path: Path, value: Json | undefined): void {
   const now = written.peek();
-  if (now !== null) draft.value = textOf(withValue(now, path, value));
+  if (now !== null) state.draft.value = textOf(withValue(now, path, value));
 }
 
 export const at = (path: Path): Json | undefined => valueAt(written.value ?? undefined, path);
@@ -65,29 +74,39 @@ export const textOf = (exercise: Json): string => `${laidOut(exercise, '', Infin
 export function replace(text: string): void {
   if (text === draft.peek()) return;
   batch(() => {
-    replaced.value = [...replaced.peek(), draft.peek()];
-    draft.value = text;
-    replaceCount.value += 1;
+    state.replaced.value = [...replaced.peek(), draft.peek()];
+    state.draft.value = text;
+    state.replaceCount.value += 1;
   });
 }
 
-export type View = 'stage' | 'form' | 'json' | 'step';
+export function chooseView(chosen: View): void {
+  state.view.value = chosen;
+}
 
-export const view = signal<View>('stage');
+/** Opens the JSON editor, which then jumps to the error. */
+export function showErrorInJson(error: BadInput): void {
+  state.view.value = 'json';
+  state.errorToShow.value = error;
+}
+
+export function markErrorShown(): void {
+  state.errorToShow.value = null;
+}
 
 /** Opens an exercise in its form or, if its kind has none, as JSON. */
 export function editInForm(text: string): void {
   replace(text);
-  if (view.peek() !== 'json') view.value = objectIn(text)?.['kind'] === 'schedule' ? 'json' : 'form';
+  if (view.peek() !== 'json') state.view.value = objectIn(text)?.['kind'] === 'schedule' ? 'json' : 'form';
 }
 
 export function undoReplace(): void {
   const before = replaced.peek().at(-1);
   if (before === undefined) return;
   batch(() => {
-    draft.value = before;
-    replaced.value = replaced.peek().slice(0, -1);
-    replaceCount.value += 1;
+    state.draft.value = before;
+    state.replaced.value = replaced.peek().slice(0, -1);
+    state.replaceCount.value += 1;
   });
 }
 
@@ -122,7 +141,7 @@ async function read(text: string): Promise<void> {
   const reply = await parseExercise(text);
   const warnings = reply && 'answer' in reply ? await warningsAbout(text, reply.answer) : [];
   if (reply === null || draft.peek() !== text) return;
-  validation.value = 'answer' in reply ? { opened: reply.answer, warnings } : { wrong: reply.refused };
+  state.validation.value = 'answer' in reply ? { opened: reply.answer, warnings } : { wrong: reply.refused };
 }
 
 /** Previews the draft on the stage, as a student would practise it. */
@@ -154,6 +173,3 @@ export function noteShared(exercise: string, result: FeedbackMessage): FeedbackM
   const warning = [sharedForPractice(exercise), result.warning].filter(Boolean).join(' ');
   return { ...result, warning };
 }
-
-/** The error to jump to in the JSON editor. */
-export const errorToShow = signal<BadInput | null>(null);

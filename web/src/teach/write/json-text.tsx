@@ -1,13 +1,13 @@
 import { useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { codeEditor, type Editor } from './code-editor';
-import { draft, errorToShow, validation } from './draft';
+import { draft, errorToShow, markErrorShown, typeDraft, validation } from './draft';
 
 export function JsonText() {
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | null>(null);
   useEffect(() => {
-    const made = codeEditor(host.current!, draft.peek(), (text) => (draft.value = text));
+    const made = codeEditor(host.current!, draft.peek(), typeDraft);
     editor.current = made;
     show();
     return () => made.end();
@@ -16,7 +16,7 @@ export function JsonText() {
     const wrong = errorToShow.value;
     if (editor.current === null || wrong === null) return;
     editor.current.goTo(wrong);
-    errorToShow.value = null;
+    markErrorShown();
   };
   useSignalEffect(show);
   useSignalEffect(() => {

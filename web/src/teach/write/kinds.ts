@@ -1,5 +1,5 @@
 import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
-import { draft, textOf, written } from './draft';
+import { textOf, typeDraft, written } from './draft';
 import type { Json, JsonObject } from '../own-task/json';
 
 /** A `schedule` exercise is written on the stage, or as JSON. */
@@ -58,5 +58,5 @@ export function turnInto(kind: FormKind): void {
     else next[key] = value;
   }
   for (const [key, value] of Object.entries(keys)) next[key] ??= setAside[key] ?? value;
-  draft.value = textOf(next);
+  typeDraft(textOf(next));
 }

@@ -18,12 +18,13 @@ import {
 } from '../../../../src/teach/assignment/earlier-tasks';
 import * as submissions from '../../../../src/teach/submissions/submissions';
 import { keysOf } from '../../../../src/teach/assignment/keys';
-import { formSalt } from '../../../../src/teach/salts/salts';
+import { changeFormSalt } from '../../../../src/teach/salts/salts';
 import { addFiles, addOwn, saveReminder } from '../../../../src/teach/assignment/read-files';
 import { isPrivateName } from '../../../../src/share/salt-spellings';
 import { copyLink, saveAssignmentFile } from '../../../../src/teach/assignment/share';
-import { assignmentFromForm, toggle } from '../../../../src/teach/assignment/set-up';
+import { assignmentFromForm } from '../../../../src/teach/assignment/set-up';
 import { feedback } from '../../../../src/teach/assignment/form-message';
+import { givePoints, toggleLesson, toggleExercise } from '../../../../src/teach/assignment/task-edits';
 import { rememberShared } from '../../../../src/teach/salts/shared-version';
 import { KEYS, SALT, sealed, STRAGGLER } from '../../../straggler';
 import { realCore } from '../../real-core';
@@ -59,7 +60,7 @@ vi.hoisted(() => {
 beforeAll(async () => void (await realCore())());
 afterAll(() => void vi.unstubAllGlobals());
 
-const weigh = (weight: number) => (form.points.value = new Map(form.points.value).set('straggler', weight));
+const weigh = (weight: number) => givePoints('straggler', weight);
 
 /** The teacher says that new words are only better wording. */
 const editTask = (changes: object, keys = KEYS) =>
@@ -100,7 +101,7 @@ beforeEach(async () => {
       points: { 'two-leaders': 5 },
     }),
   );
-  formSalt.value = SALT;
+  changeFormSalt(SALT);
   await editTask({});
   weigh(50);
 
@@ -132,13 +133,13 @@ const SECOND_STEP = STEPS[1]!.id;
 
 /** The fields that an edit changes, and what it does to the grading. `earlier` keeps what students have seen. */
 const EDITS: [fields: string, grading: 'keeps' | 'changes', edit: () => unknown][] = [
-  ['title', 'keeps', () => (form.title.value = 'Week 2')],
-  ['due', 'keeps', () => (form.due.value = 'Monday')],
-  ['lessons', 'keeps', () => toggle(form.lessons, '06-a-cut-network')],
-  ['key', 'changes', () => (formSalt.value = 'another salt')],
-  ['counts', 'changes', () => (form.counts.value = undefined)],
-  ['bundled', 'changes', () => (form.budgets.value = {})],
-  ['bundled points.split-vote', 'changes', () => toggle(form.exercises, 'split-vote')],
+  ['title', 'keeps', () => form.editForm({ title: 'Week 2' })],
+  ['due', 'keeps', () => form.editForm({ due: 'Monday' })],
+  ['lessons', 'keeps', () => toggleLesson('06-a-cut-network')],
+  ['key', 'changes', () => changeFormSalt('another salt')],
+  ['counts', 'changes', () => form.editForm({ counts: undefined })],
+  ['bundled', 'changes', () => form.editForm({ budgets: {} })],
+  ['bundled points.split-vote', 'changes', () => toggleExercise('split-vote')],
   [`steps points.${SECOND_STEP}`, 'changes', () => toggleStep(SECOND_STEP)],
   ['points.straggler', 'changes', () => weigh(40)],
   ['earlier', 'keeps', removeAndAddAgain],

@@ -59,7 +59,7 @@ const chosen = {
 test('the chosen exercises and the salt survive a reload', async () => {
   const { form, salts } = await loaded();
   form.fillIn(chosen);
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   const again = await loaded();
   expect(again.form.formNow()).toEqual(chosen);
   expect(again.salts.formSalt.value).toBe('between us');
@@ -74,11 +74,11 @@ test('sharing an assignment stores its salt with it, and saves a private file', 
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   const { form, setUp, salts } = await loaded();
   form.fillIn(chosen);
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   const assignment = (await setUp.assignmentFromForm())!;
   await setUp.copyLink();
   expect(downloads.get('week-5.private.json')).toContain('between us');
-  salts.formSalt.value = salts.freshSalt();
+  salts.changeFormSalt(salts.freshSalt());
   const again = await loaded();
   expect(again.salts.saltOf(assignment)).toBe('between us');
   await again.setUp.addFiles([new File([assignmentFileOf(assignment)], 'week-5.course.json')]);
@@ -123,7 +123,7 @@ test('forgotten salts leave the browser, and no other tab brings them back', asy
   const { form, setUp, salts } = await loaded();
   expect(salts.hasStoredSalts()).toBe(false);
   form.fillIn(chosen);
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   await setUp.copyLink();
   const other = await loaded();
   expect(other.salts.publishedSalts.value).toHaveLength(1);
@@ -143,9 +143,9 @@ test('a salt typed while the link is being made does not become the assignmentâ€
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new Error('no')) } });
   const { form, setUp, salts } = await loaded();
   form.fillIn(chosen);
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   const copying = setUp.copyLink();
-  salts.formSalt.value = 'next week';
+  salts.changeFormSalt('next week');
   await copying;
   expect(salts.publishedSalts.value.map(({ salt }) => salt)).toEqual(['between us']);
   // Copying the link by hand also counts as sharing it.
@@ -164,7 +164,7 @@ test('a private file is saved again only after a change, also after a reload', a
   await again.setUp.copyLink();
   expect(downloads.size).toBe(0);
 
-  again.form.due.value = 'Monday';
+  again.form.editForm({ due: 'Monday' });
   await again.setUp.copyLink();
   expect(downloads.get('week-5.private.json')).toContain('Monday');
 });
@@ -183,7 +183,7 @@ test('a dropped assignment file opens for editing, and the previous assignment c
   const { form, setUp } = await loaded();
   form.fillIn(chosen);
   const assignment = (await setUp.assignmentFromForm())!;
-  form.title.value = 'Another';
+  form.editForm({ title: 'Another' });
   await setUp.addFiles([new File([assignmentFileOf(assignment)], 'week-5.course.json')]);
   expect({ ...form.formNow(), exercises: [...form.exercises.value].sort() }).toEqual({
     ...chosen,
@@ -197,13 +197,12 @@ test('a dropped assignment file opens for editing, and the previous assignment c
 
 test('exercises that need a salt are named while there is none', async () => {
   const { form, setUp, salts } = await loaded();
-  const { bundledExercises } = await import('../../../../src/lessons/exercise/bundled-exercises');
-  setUp.bundled.value = await bundledExercises();
+  await setUp.loadBundled();
   form.fillIn(chosen);
   expect(setUp.unsalted.value, 'a new assignment will get one').toEqual([]);
-  form.identity.value = 'shared-earlier';
+  form.editForm({ identity: 'shared-earlier' });
   expect(setUp.unsalted.value).toEqual(['Who wins?']);
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   expect(setUp.unsalted.value).toEqual([]);
 });
 
@@ -217,11 +216,11 @@ describe('a step of the teacherâ€™s', () => {
   test('goes into the assignment after the bundled ones, and comes back from its file', async () => {
     const { form, setUp, useFile } = await loaded();
     await setUp.addFiles([fileWith({})]);
-    form.steps.value = [...form.steps.value, { id: 'write-commit' }, { id: 'write-vote' }];
+    form.editForm({ steps: [...form.steps.value, { id: 'write-commit' }, { id: 'write-vote' }] });
     const assignment = (await setUp.assignmentFromForm())!;
     expect(idsOfTasks(assignment)).toEqual(['write-vote', 'write-commit', 'my-vote']);
     expect(ownTexts(assignment).map(readStepFile)).toMatchObject([step]);
-    form.steps.value = [];
+    form.editForm({ steps: [] });
     await setUp.addFiles([new File([assignmentFileOf(assignment)], 'a.course.json')]);
     await useFile();
     expect(await setUp.assignmentFromForm()).toEqual(assignment);
@@ -257,7 +256,7 @@ test('storing a salt or an answer asks for persistent storage', async () => {
 
   const { salts } = await loaded();
   expect(persist).not.toHaveBeenCalled();
-  salts.formSalt.value = 'between us';
+  salts.changeFormSalt('between us');
   expect(persist).toHaveBeenCalledTimes(1);
 
   vi.resetModules();

@@ -36,6 +36,7 @@ async function newTeacher() {
   vi.resetModules();
   return {
     ...(await import('../../../../src/teach/assignment/form')),
+    ...(await import('../../../../src/teach/assignment/task-edits')),
     ...(await import('../../../../src/teach/assignment/form-message')),
     ...(await import('../../../../src/teach/assignment/set-up')),
     ...(await import('../../../../src/teach/assignment/read-files')),
@@ -52,7 +53,7 @@ const keysIn = (assignment: Pick<Assignment, 'exercises'> | null, ...salts: stri
 
 test('sharing seals the keys with the salt, and a duplicate seals them with its own', async () => {
   const teacher = await newTeacher();
-  teacher.formSalt.value = SALT;
+  teacher.changeFormSalt(SALT);
   await teacher.addOwn('task', sealed({}, ''));
 
   const shared = await teacher.assignmentFromForm();
@@ -68,13 +69,13 @@ test('sharing seals the keys with the salt, and a duplicate seals them with its 
 test('in another browser, a new salt is refused until the old one is known', async () => {
   const teacher = await newTeacher();
   await teacher.addFiles([new File([assignmentFile()], 'homework.course.json')]);
-  teacher.formSalt.value = 'new';
+  teacher.changeFormSalt('new');
   expect(await teacher.assignmentFromForm()).toBeNull();
   expect(teacher.feedback.value!.text).toContain('encrypted with another salt');
 
-  teacher.formSalt.value = SALT;
+  teacher.changeFormSalt(SALT);
   await teacher.assignmentFromForm();
-  teacher.formSalt.value = 'new';
+  teacher.changeFormSalt('new');
   expect(keysIn(await teacher.assignmentFromForm(), 'new')).toEqual(KEYS);
   expect(keysIn(teacher.tasksInForm([]), 'new'), 'the page grades from the form').toEqual(KEYS);
 });
@@ -98,7 +99,7 @@ test('using a task for practice and for grades gives a warning, in either order'
   const task = sealed({}, '');
   expect(teacher.sharedForPractice(task)).toBeNull();
 
-  teacher.title.value = 'Week 5';
+  teacher.editForm({ title: 'Week 5' });
   expect((await teacher.addOwn('task', task))!.warning).toContain('for practice');
   teacher.switchTo(teacher.newAssignment());
   expect(teacher.sharedForPractice(task)).toContain('also in “Week 5”');

@@ -42,7 +42,7 @@ beforeEach(() => {
   judging.onJudge = () => undefined;
   submissions.clear();
   submissions.typeSalt('between us');
-  assignmentForm.ownTasks.value = [];
+  assignmentForm.editForm({ own: [] });
 });
 
 const folder = new URL('../../../../../crate/exercises/04-two-leaders/', import.meta.url);
@@ -76,7 +76,7 @@ const verdicts = (): string[] => graded.results.value.map(({ file, verdict }) =>
 
 describe('submissions are judged', () => {
   test('by the dropped assignment, not by the one being set up', async () => {
-    assignmentForm.ownTasks.value = [{ id: 'two-leaders', title: 'Next week', text: exercise(4) }];
+    assignmentForm.editForm({ own: [{ id: 'two-leaders', title: 'Next week', text: exercise(4) }] });
     await take({ 'week-5.course.json': assignment(exercise(5)) });
     await take({ 'ada.json': submission(exercise(5)) });
     expect(verdicts()).toEqual(['ada.json: solved']);
@@ -115,7 +115,7 @@ describe('submissions are judged', () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     salts.storeSalt('Week 5', key, 'between us');
     submissions.typeSalt('last week');
-    salts.formSalt.value = 'next week';
+    salts.changeFormSalt('next week');
     await take({ 'week-5.course.json': assignment(read('exercise.json')) });
     expect(submissions.gradingSalt.value).toBe('between us');
     expect(salts.formSalt.value, 'the assignment that is being set up keeps its own').toBe('next week');

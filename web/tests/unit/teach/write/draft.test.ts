@@ -31,8 +31,8 @@ beforeAll(async () => {
 beforeEach(() => storage.clear());
 
 test('replaced drafts can be restored one by one', async () => {
-  const { draft, replace, replaced, undoReplace } = await loaded();
-  draft.value = 'hours of work';
+  const { draft, replace, replaced, typeDraft, undoReplace } = await loaded();
+  typeDraft('hours of work');
   replace('from the stage');
   replace('the example');
   undoReplace();
@@ -44,7 +44,7 @@ test('replaced drafts can be restored one by one', async () => {
 });
 
 test('the last keystroke is stored, however soon the page is closed', async () => {
-  (await loaded()).draft.value = 'one letter more';
+  (await loaded()).typeDraft('one letter more');
   expect((await loaded()).draft.value).toBe('one letter more');
 });
 
