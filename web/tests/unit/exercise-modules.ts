@@ -12,5 +12,7 @@ export * from '../../src/lessons/exercise/open';
 export * from '../../src/lessons/exercise/owner';
 export * from '../../src/lessons/exercise/scenario';
 export * from '../../src/lessons/exercise/stage';
+export * from '../../src/lessons/exercise/student-work';
 export * from '../../src/lessons/exercise/verdict';
 export * from '../../src/lessons/exercise/watch';
+export { leaveExercise } from '../../src/lessons/state/current';

@@ -131,7 +131,7 @@ async function loadTab() {
   const download = vi.spyOn(await import('../../src/ui/download'), 'download').mockReturnValue();
 
   // Coding steps need the editor, which a test supplies if it wants them.
-  modules.currentAssignment.value = { ...ASSIGNMENT, steps: [] };
+  modules.switchAssignment({ ...ASSIGNMENT, steps: [] });
   modules.saveOnPageHide();
   const bundled = await modules.bundledExercises();
 

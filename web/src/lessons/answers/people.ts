@@ -22,15 +22,13 @@ import {
   switchStudent,
   studentName,
 } from '../../state/learner/student';
+import { readOnly } from '../../state/read-only';
 import { openDialog } from '../../ui/dialogs';
 import { profileIdsOf } from './profile-id';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
 import { allLearnerKeys, allStudents, hasStoredWork, storedKeysOf } from './stored-work';
 import { isSameTypedName } from './task';
-
-/** A typed name, while the page asks whether it belongs to the current student or to someone else. */
-export const pendingName = signal<string | null>(null);
 
 interface AuthorQuestion {
   /** The names in the file and in this browser. Either or both may be empty. */
@@ -39,8 +37,22 @@ interface AuthorQuestion {
   reply(isSame: boolean): Promise<void>;
 }
 
-/** Asks whether a dropped file and some work in this browser are by the same person. */
-export const authorQuestion = signal<AuthorQuestion | null>(null);
+const state = {
+  /** A typed name, while the page asks whether it belongs to the current student or to someone else. */
+  pendingName: signal<string | null>(null),
+  /** Asks whether a dropped file and some work in this browser are by the same person. */
+  authorQuestion: signal<AuthorQuestion | null>(null),
+};
+
+export const { pendingName, authorQuestion } = readOnly(state);
+
+export function askAboutName(name: string): void {
+  state.pendingName.value = name;
+}
+
+export function dropPendingName(): void {
+  state.pendingName.value = null;
+}
 
 /** Which student in this browser a dropped file belongs to. */
 export type Author =
@@ -61,7 +73,7 @@ export function askAboutAuthor(inFile: string, ids: string[], callbacks: AuthorC
   const name = nameOfStudent(id);
 
   async function reply(isSame: boolean): Promise<void> {
-    authorQuestion.value = null;
+    state.authorQuestion.value = null;
 
     if (nameOfStudent(id) !== name) await callbacks.again();
     else if (isSame) await callbacks.answered(id);
@@ -70,12 +82,12 @@ export function askAboutAuthor(inFile: string, ids: string[], callbacks: AuthorC
   }
 
   openDialog.value = 'lessons';
-  authorQuestion.value = { inFile, here: shownNameOf(id), reply };
+  state.authorQuestion.value = { inFile, here: shownNameOf(id), reply };
 }
 
 student.subscribe(() => {
-  pendingName.value = null;
-  authorQuestion.value = null;
+  dropPendingName();
+  state.authorQuestion.value = null;
 });
 
 /** The IDs of the students with this name. The current student comes first. */
@@ -130,7 +142,7 @@ export function mayBeAnotherPerson(name: string): boolean {
 }
 
 export function enterName(name: string): void {
-  if (mayBeAnotherPerson(name)) pendingName.value = name;
+  if (mayBeAnotherPerson(name)) askAboutName(name);
   else acceptName(name);
 }
 
@@ -150,7 +162,7 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
   batch(() => {
     giveName(name, id);
     if (id !== student.peek()) switchStudent(id);
-    pendingName.value = null;
+    dropPendingName();
   });
 }
 

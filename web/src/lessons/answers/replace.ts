@@ -1,6 +1,7 @@
 /** Puts the answer that a student has chosen into the submission, and asks first if that could cost points. */
 import { signal } from '@preact/signals';
 import { objectIn } from '../../state/browser/saved-work';
+import { readOnly } from '../../state/read-only';
 import { answerOf, isWorse, replaceAnswer, type Answer } from './store';
 import { answerKey, hidesRule, type Task } from './task';
 
@@ -11,8 +12,12 @@ interface Question {
   reply(replaces: boolean): void;
 }
 
-/** `SubmittedAnswer` shows it. */
-export const replaceQuestion = signal<Question | null>(null);
+const state = {
+  /** `SubmittedAnswer` shows it. */
+  replaceQuestion: signal<Question | null>(null),
+};
+
+export const { replaceQuestion } = readOnly(state);
 
 /** Resolves with whether the answer is now in the submission. */
 export async function chooseAnswer(task: Task, answer: Answer): Promise<boolean> {
@@ -44,9 +49,9 @@ function riskOf(task: Task, answer: Answer): string | null {
 function confirm(task: Task, text: string): Promise<boolean> {
   return new Promise((resolve) => {
     const reply = (replaces: boolean): void => {
-      replaceQuestion.value = null;
+      state.replaceQuestion.value = null;
       resolve(replaces);
     };
-    replaceQuestion.value = { key: answerKey(task), text, reply };
+    state.replaceQuestion.value = { key: answerKey(task), text, reply };
   });
 }

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { WhatIfMove, WhatIfResponse } from '../../engine/pkg/raft_playground';
 import { whatIfResponseIn } from '../../share/single-question';
 import { objectIn, writeWork } from '../../state/browser/saved-work';
+import { readOnly } from '../../state/read-only';
 import { examine } from '../exercise/examiner';
 import { migrate } from './migrate';
 import { isSameJson } from './same-json';
@@ -18,8 +19,12 @@ interface Draft {
   runs: Record<number, WhatIfMove[]>;
 }
 
-/** The changes that the core is still judging. A submission waits for them. */
-export const pendingResponses = signal<readonly Promise<void>[]>([]);
+const state = {
+  /** The changes that the core is still judging. A submission waits for them. */
+  pendingResponses: signal<readonly Promise<void>[]>([]),
+};
+
+export const { pendingResponses } = readOnly(state);
 
 export const submittedResponse = (task: Answerable): WhatIfResponse => whatIfResponseIn(answerOf(task)?.text);
 
@@ -42,9 +47,9 @@ export async function changeResponse(task: Answerable, given: WhatIfResponse): P
   showResponse(task, response);
 
   const judging = storeResponse(task, response);
-  pendingResponses.value = [...pendingResponses.peek(), judging];
+  state.pendingResponses.value = [...pendingResponses.peek(), judging];
   await judging;
-  pendingResponses.value = pendingResponses.peek().filter((other) => other !== judging);
+  state.pendingResponses.value = pendingResponses.peek().filter((other) => other !== judging);
 }
 
 async function storeResponse(task: Answerable, response: WhatIfResponse): Promise<void> {

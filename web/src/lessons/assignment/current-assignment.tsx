@@ -6,7 +6,7 @@ import { addStyles } from '../../add-styles';
 import { currentAssignment, leaveAssignment } from '../../panels/tasks/assignment';
 import { idsOfTasks, type Assignment } from '../../share/assignment';
 import { kindOfSet } from '../../share/generated-set';
-import { openAssignmentTask } from '../../state/places/assignment-task';
+import { expandAssignmentTask, openAssignmentTask } from '../../state/places/assignment-task';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
 import { StorageWarning } from '../../ui/storage-warning';
@@ -44,7 +44,7 @@ export function CurrentAssignment() {
   useEffect(() => {
     if (now !== null) void importOrNotify(bundledExercises).then((all) => (bundled.value = all ?? []));
   }, [now]);
-  useEffect(() => () => void (openAssignmentTask.value = null), []);
+  useEffect(() => () => expandAssignmentTask(null), []);
   if (now === null) return null;
 
   const isGraded = idsOfTasks(now).length > 0;
@@ -155,11 +155,7 @@ function OpeningRow({ id, title, task, about, awaitsName, children }: RowProps) 
 
   return (
     <li>
-      <button
-        ref={row}
-        aria-expanded={isOpen}
-        onClick={() => (openAssignmentTask.value = isOpen ? null : id)}
-      >
+      <button ref={row} aria-expanded={isOpen} onClick={() => expandAssignmentTask(isOpen ? null : id)}>
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints(about, id)}</span>
         <TaskStatus {...statusOf(task)} />

@@ -14,6 +14,7 @@ import { otherNamesIn } from '../answers/other-names';
 import {
   acceptName,
   addStudent,
+  dropPendingName,
   isTakenByOthers,
   mayBeAnotherPerson,
   noteProgramsOf,
@@ -192,7 +193,7 @@ function NameQuestion({ field, correct, leavesRun }: QuestionProps) {
     );
   }
 
-  const keep = choice(current === '' ? 'Cancel' : `Keep “${current}”`, () => (pendingName.value = null));
+  const keep = choice(current === '' ? 'Cancel' : `Keep “${current}”`, dropPendingName);
   const hasWork = hasStoredWork();
 
   if (isTakenByOthers(name) && newName.value !== name) {

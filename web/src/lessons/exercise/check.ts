@@ -1,5 +1,4 @@
 /** Writes the current exercise's submission, and has the core judge it. */
-import { batch } from '@preact/signals';
 import type { AttemptProgress, Judgement } from '../../engine/protocol/exercise-protocol';
 import { actions, frame } from '../../state/run/run';
 import { playOutViolation } from './after-violation';
@@ -17,7 +16,7 @@ import { allowsPractice, canJudgeLocally, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { solvedMoment } from './solved-moment';
 import { isOnStage } from './stage';
-import { advice, expectVerdict, judgement, meetsGoal } from './verdict';
+import { expectVerdict, meetsGoal, showCheck } from './verdict';
 
 export async function check(at: CurrentExercise): Promise<void> {
   const isWanted = expectVerdict();
@@ -39,10 +38,7 @@ export async function check(at: CurrentExercise): Promise<void> {
   if (!isPractice && explained?.deadEnd) text = `${explained.deadEnd} Undo, or start over.`;
   if (isPractice && explained) text ??= 'This run reaches the goal. Now try it within the limit on actions.';
 
-  batch(() => {
-    judgement.value = judged;
-    advice.value = text ? { text, at: now } : null;
-  });
+  showCheck(judged, text ? { text, at: now } : null);
 }
 
 /** The progress of the run on the stage, with what it still lacks. */

@@ -1,14 +1,12 @@
 /** Shows a stored draft in the open exercise, and builds a draft from the student's work on the screen. */
-import { signal } from '@preact/signals';
 import { storedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
-import { pendingName } from '../answers/people';
-import { exercise, lesson, type CurrentExercise } from '../state/current';
+import { dropPendingName } from '../answers/people';
+import { showExercise, type CurrentExercise } from '../state/current';
 import { kindOf, KINDS } from './kinds/all';
 import { awaitsName, taskOf } from './owner';
 import { isOnStage, positionOf } from './stage';
-import { advice, goalProgress, judgement } from './verdict';
-
-export const hintsShown = signal(0);
+import { forgetResults } from './verdict';
+import { hintsShown, showWork } from './student-work';
 
 /** For each exercise: the work in its stored draft when this tab last read or wrote that. */
 export const seenWork = new WeakMap<CurrentExercise, string>();
@@ -27,14 +25,15 @@ export function isDraftStale(at: CurrentExercise): boolean {
 export function showDraft(at: CurrentExercise, draft: ExerciseDraft): void {
   // The other kinds still hold the work on an earlier exercise.
   for (const kind of Object.values(KINDS)) kind.showDraft?.(at, kind === kindOf(at) ? draft : {});
-  hintsShown.value = draft.hints ?? 0;
+  showWork({ hintsShown: draft.hints ?? 0 });
+  makeCurrent(at);
+}
 
-  pendingName.value = null;
-  goalProgress.value = null;
-  judgement.value = null;
-  advice.value = null;
-  lesson.value = null;
-  exercise.value = at;
+/** Shows an exercise without the verdict and the question about a name that belonged to the one before. */
+export function makeCurrent(at: CurrentExercise): void {
+  dropPendingName();
+  forgetResults();
+  showExercise(at);
 }
 
 /** Everything that is needed to open the exercise again as it is. */

@@ -16,10 +16,10 @@ import { playing } from '../../state/run/run';
 import { ActionLimit } from './action-limit';
 import { visitCount } from '../state/resume';
 import type { CurrentExercise } from '../state/current';
-import { hasBegun, hintsShown } from './draft';
+import { leaveExercise } from '../state/current';
+import { hasBegun } from './draft';
 import { actsOnRun, isPersonal, kindOf } from './kinds/all';
-import { remainingActions } from './kinds/shrink';
-import { beginExercise, leaveExercise } from './open';
+import { beginExercise } from './open';
 import { awaitsName, isInAssignment, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { isOnStage, isOpening, resumeStage } from './stage';
@@ -27,6 +27,7 @@ import { goalProgress, judgement, partsOf } from './verdict';
 import { watchExercise } from './watch';
 import { Work } from './exercise-work';
 import { ExerciseName, Submission, offersFile, UnsavedExercise } from './submission';
+import { hintsShown, remainingActions, showNextHint } from './student-work';
 import { isSolved } from '../state/progress';
 import { Prose } from '../card/prose';
 import { Questions } from '../questions/questions';
@@ -265,7 +266,7 @@ function Hints({ hints }: { hints: string[] }) {
         </div>
       ))}
       {shown < hints.length ? (
-        <button onClick={() => (hintsShown.value = shown + 1)}>
+        <button onClick={showNextHint}>
           Hint {shown + 1} of {hints.length}
         </button>
       ) : null}

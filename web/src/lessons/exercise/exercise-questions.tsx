@@ -7,10 +7,11 @@ import { isFocusFree } from '../../ui/focus';
 import { Select } from '../../ui/select';
 import { frame } from '../../state/run/run';
 import type { CurrentExercise } from '../state/current';
-import { answerError, answers, isAnswered, NUMBER, revealed, TEXT } from './kinds/predict';
+import { answerError, isAnswered, NUMBER, TEXT } from './kinds/predict';
 import { reveal } from './open';
 import { scenarioOf } from './scenario';
 import { judgement } from './verdict';
+import { answers, revealed, typeAnswer } from './student-work';
 
 export function Questions({ exercise }: { exercise: CurrentExercise }) {
   const { predict } = exercise;
@@ -62,9 +63,7 @@ type Question = NonNullable<CurrentExercise['predict']>['questions'][number];
 
 function Answer({ id, says, kind, exercise }: Question & { exercise: CurrentExercise }) {
   const value = answers.value[id] ?? '';
-  const set = (answer: string): void => {
-    answers.value = { ...answers.value, [id]: answer };
-  };
+  const set = (answer: string): void => typeAnswer(id, answer);
   const options = optionsOf(kind, scenarioOf(exercise).replicas ?? 0);
   if (options && !revealed.value) {
     return <Select label={says} value={value} options={[['', '–'], ...options]} set={set} />;

@@ -1,16 +1,14 @@
 /** The controls beside the stage, for each kind of exercise. */
-import type { TimedAction, Tuned, TuneSwitch } from '../../engine/protocol/exercise-protocol';
+import type { TimedAction, TuneSwitch } from '../../engine/protocol/exercise-protocol';
 import { NumberField, Switch } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import type { CurrentExercise } from '../state/current';
 import { describeAction } from '../../engine/words/describe-action';
 import { Questions } from './exercise-questions';
-import { namedRule } from './kinds/bug';
-import { remainingActions } from './kinds/shrink';
-import { tuning } from './kinds/tune';
 import { fixedActionsOf, scriptOf } from './scenario';
 import { playStage, toggleAction } from './stage';
 import { clearVerdict } from './verdict';
+import { namedRule, nameRule, remainingActions, tuneSettings, tuning } from './student-work';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 
 export function Work({ exercise }: { exercise: CurrentExercise }) {
@@ -58,7 +56,7 @@ function Rule({ rules }: { rules: string[] }) {
       label="The missing rule"
       value={namedRule.value}
       options={[none, ...rules.map((rule): [string, string] => [rule, ruleSentence({ rule })])]}
-      set={(rule) => (namedRule.value = rule)}
+      set={nameRule}
     />
   );
 }
@@ -96,9 +94,6 @@ function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
     election_timeout_ms: [low, high],
     heartbeat_ms,
   } = tuning.value;
-  const set = (what: Partial<Tuned>): void => {
-    tuning.value = { ...tuning.value, ...what };
-  };
   return (
     <div class="settings-to-choose" onInput={clearVerdict}>
       <NumberField
@@ -107,7 +102,7 @@ function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
         min={min}
         max={max}
         value={low}
-        set={(value) => set({ election_timeout_ms: [value, Math.max(value, high)] })}
+        set={(value) => tuneSettings({ election_timeout_ms: [value, Math.max(value, high)] })}
       />
       <NumberField
         label="Max election timeout"
@@ -115,7 +110,7 @@ function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
         min={min}
         max={max}
         value={high}
-        set={(value) => set({ election_timeout_ms: [Math.min(value, low), value] })}
+        set={(value) => tuneSettings({ election_timeout_ms: [Math.min(value, low), value] })}
       />
       <NumberField
         label="Heartbeat interval"
@@ -123,10 +118,10 @@ function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
         min={slow}
         max={fast}
         value={heartbeat_ms}
-        set={(value) => set({ heartbeat_ms: value })}
+        set={(value) => tuneSettings({ heartbeat_ms: value })}
       />
       {tune.switches.map((name) => (
-        <Switch key={name} on={tuning.value[name] ?? false} set={(on) => set({ [name]: on })}>
+        <Switch key={name} on={tuning.value[name] ?? false} set={(on) => tuneSettings({ [name]: on })}>
           {SWITCHES[name]}
         </Switch>
       ))}

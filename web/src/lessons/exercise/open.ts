@@ -1,4 +1,4 @@
-/** Opens and leaves an exercise. */
+/** Opens an exercise: at its start, where the student left it, or for another name. */
 import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { play, playControls } from '../../state/run/run';
@@ -6,7 +6,14 @@ import { OPENING_SPEED } from '../../state/run/play-controls';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';
-import { acceptName, mayBeAnotherPerson, pendingName, studentNamed } from '../answers/people';
+import {
+  acceptName,
+  askAboutName,
+  dropPendingName,
+  mayBeAnotherPerson,
+  pendingName,
+  studentNamed,
+} from '../answers/people';
 import type { Answerable } from '../answers/task';
 import { withTaskName } from '../answers/task-name';
 import { resolveExercise } from '../assignment/exercise';
@@ -20,10 +27,10 @@ import {
 import { examine } from './examiner';
 import { check } from './check';
 import { hasBegun, isDraftStale, seenWork, showDraft } from './draft';
-import { answers, revealed } from './kinds/predict';
 import { changesRun, isInAssignment, ownerFor } from './owner';
 import { isOnStage, openStage, resumeStage, setPosition, whileOpening } from './stage';
 import './guard';
+import { answers, revealPrediction, showWork } from './student-work';
 
 interface Opening {
   /** Chooses the work to open; null starts over. */
@@ -81,7 +88,7 @@ async function openExercise(
 
     const typed = typedAnswers?.();
     showDraft(at, draft);
-    if (typed && (draft.blank || !draft.answers)) answers.value = typed;
+    if (typed && (draft.blank || !draft.answers)) showWork({ answers: typed });
   });
   setPosition(at, draft);
 
@@ -107,8 +114,12 @@ export function leavesRun(name: string): boolean {
 export async function setName(name: string, sure = false, id?: string): Promise<void> {
   const at = exercise.peek();
   const getsOtherRun = at !== null && changesRun(at, name);
-  pendingName.value = !sure && (leavesRun(name) || mayBeAnotherPerson(name)) ? name : null;
-  if (pendingName.peek() !== null) return;
+  if (!sure && (leavesRun(name) || mayBeAnotherPerson(name))) {
+    askAboutName(name);
+    return;
+  }
+
+  dropPendingName();
   if (!getsOtherRun) {
     acceptName(name, id);
     return;
@@ -117,14 +128,10 @@ export async function setName(name: string, sure = false, id?: string): Promise<
   await whileOpening(() => {
     acceptName(name, id);
     // Answers typed from now on belong to the new run.
-    answers.value = {};
+    showWork({ answers: {} });
     return openExercise(at.of, { draftOf: latestDraft, back: at.back, typedAnswers: () => answers.peek() });
   });
   if (name !== '') notifyAboutExercise(`“${name}” gets a different run, which is now on the stage.`);
-}
-
-export function leaveExercise(): void {
-  exercise.value = null;
 }
 
 /** Locks the answers, plays the rest of the run and judges them. */
@@ -134,7 +141,7 @@ export async function reveal(at: CurrentExercise): Promise<void> {
   // Another tab may have shown how this run ends.
   if (isDraftStale(at)) return reloadExercise(at);
 
-  revealed.value = true;
+  revealPrediction();
   await openStage();
   if (!playControls.isGuided.peek()) playControls.fix(OPENING_SPEED);
   play();

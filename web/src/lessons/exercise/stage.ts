@@ -8,10 +8,9 @@ import type { ExerciseDraft } from '../answers/exercise-draft';
 import { exercise, holdBack, type CurrentExercise } from '../state/current';
 import { isRunOf, stamped } from './watch-progress';
 import { actsOnRun, kindOf } from './kinds/all';
-import { revealed } from './kinds/predict';
-import { remainingActions } from './kinds/shrink';
 import { awaitsName, nameFirst } from './owner';
 import { scenarioOf, type Scenario } from './scenario';
+import { revealed, toggleRemaining } from './student-work';
 
 /** The text of the scenario that belongs on the stage. */
 export const stage = computed(() => (exercise.value ? stageOf(exercise.value) : ''));
@@ -110,8 +109,6 @@ export async function playStage(): Promise<void> {
 
 /** Removes an action from a shrink exercise, or puts it back. */
 export async function toggleAction(nth: number): Promise<void> {
-  remainingActions.value = remainingActions.value.map((remains, other) =>
-    other === nth ? !remains : remains,
-  );
+  toggleRemaining(nth);
   await (playing.peek() ? playStage() : openStage());
 }

@@ -23,12 +23,11 @@ import {
 import { submissionOf, judge } from './check';
 import { hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
-import { namedRule } from './kinds/bug';
-import { revealed } from './kinds/predict';
 import { canJudgeLocally, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { isOnStage } from './stage';
 import { isMet } from './verdict';
+import { namedRule, revealed } from './student-work';
 import { pendingName } from '../answers/people';
 import '../assignment/watch-submission';
 import { withStudentName } from '../answers/student-name';

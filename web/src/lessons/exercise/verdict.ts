@@ -1,15 +1,48 @@
 /** What the page knows about the current exercise's goal, and the result of the last check. */
-import { signal } from '@preact/signals';
+import { batch, signal } from '@preact/signals';
 import type { AttemptProgress, Judgement } from '../../engine/protocol/exercise-protocol';
+import { readOnly } from '../../state/read-only';
 import type { CurrentExercise } from '../state/current';
 import { solvedMoment } from './solved-moment';
 
-/** Progress towards the goal, or null while another run is on the stage. */
-export const goalProgress = signal<AttemptProgress | null>(null);
-export const judgement = signal<Judgement | null>(null);
+interface Advice {
+  text: string;
+  /** The run's time when it was checked. */
+  at: number;
+}
 
-/** What the last Check found in a run that does not solve the exercise. */
-export const advice = signal<{ text: string; at: number } | null>(null);
+const state = {
+  /** Progress towards the goal, or null while another run is on the stage. */
+  goalProgress: signal<AttemptProgress | null>(null),
+  judgement: signal<Judgement | null>(null),
+  /** What the last Check found in a run that does not solve the exercise. */
+  advice: signal<Advice | null>(null),
+};
+
+export const { goalProgress, judgement, advice } = readOnly(state);
+
+export function showProgress(progress: AttemptProgress | null): void {
+  state.goalProgress.value = progress;
+}
+
+/** Shows what a press of Check has found. A practice run gets advice, but no verdict. */
+export function showCheck(judged: Judgement | null, found: Advice | null): void {
+  batch(() => {
+    state.judgement.value = judged;
+    state.advice.value = found;
+  });
+}
+
+/** Shows a verdict that the page has asked for by itself. */
+export function showSolved(judged: Judgement): void {
+  state.judgement.value = judged;
+}
+
+/** For when another exercise opens. */
+export function forgetResults(): void {
+  state.goalProgress.value = null;
+  showCheck(null, null);
+}
 
 /** Whether a part of the goal is met. Some parts are unknown until a full check. */
 export const isMet = (nth: number): boolean | undefined =>
@@ -27,8 +60,8 @@ export function expectVerdict(): () => boolean {
 /** Drops the current verdict and any pending one. */
 export function clearVerdict(): void {
   checkId += 1;
-  judgement.value = null;
-  advice.value = null;
+  state.judgement.value = null;
+  state.advice.value = null;
 }
 
 /** Beside questions, the verdict is about the whole task, and the goal is one of its items. */

@@ -14,13 +14,21 @@ import { watchProgress } from './watch-progress';
 import { submissionOf, judge } from './check';
 import { currentDraft, hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
-import { namedRule } from './kinds/bug';
 import { attempted } from './kinds/schedule';
-import { remainingActions, remainingOf } from './kinds/shrink';
+import { remainingOf } from './kinds/shrink';
 import { awaitsName, canJudgeLocally, isInAssignment, nameFirst, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { isOnStage, openStage, stage } from './stage';
-import { advice, clearVerdict, expectVerdict, goalProgress, judgement, meetsGoal } from './verdict';
+import {
+  advice,
+  clearVerdict,
+  expectVerdict,
+  goalProgress,
+  meetsGoal,
+  showProgress,
+  showSolved,
+} from './verdict';
+import { namedRule, remainingActions } from './student-work';
 
 /** Keeps `goalProgress` up to date. Returns a function that stops it. */
 export function watchExercise(at: CurrentExercise): () => void {
@@ -62,7 +70,7 @@ function setProgress(at: CurrentExercise, progress: AttemptProgress | null): voi
   const hasMovedOn = advice.peek() !== null && advice.peek()?.at !== frame.peek()?.now;
   if (hasMovedOn && before?.met.join() !== progress?.met.join()) clearVerdict();
 
-  goalProgress.value = progress;
+  showProgress(progress);
   if (progress?.met.includes(false)) playOnToGoal(at);
   void noticeGoal(at);
 }
@@ -121,7 +129,7 @@ async function markSolved(at: CurrentExercise): Promise<void> {
   if (!judged || !meetsGoal(judged) || exercise.peek() !== at) return;
 
   // Only a verdict says that the rule is right.
-  if (at.kind === 'bug' && namedRule.peek() === rule) judgement.value = judged;
+  if (at.kind === 'bug' && namedRule.peek() === rule) showSolved(judged);
   announceSolved(at);
 }
 
@@ -168,7 +176,7 @@ function judgeEachEdit(at: CurrentExercise, work: ReadonlySignal<unknown>): () =
     void storeIfSolved(taskOf(at), kindOf(at).workOf(at), showsVerdict).then((judged) => {
       if (judged === null || !showsVerdict()) return;
 
-      judgement.value = judged;
+      showSolved(judged);
       if (announced !== at) announceSolved(at);
     });
   });

@@ -2,26 +2,31 @@
 import { signal } from '@preact/signals';
 import type { Stamped } from '../../engine/protocol/protocol';
 import { actions } from '../../state/run/run';
+import { readOnly } from '../../state/read-only';
 import { ACTION_NAMES } from '../exercise/actions';
 import { watchProgress } from '../exercise/watch-progress';
 import type { Lesson } from './lesson';
 import { finish } from '../state/progress';
 
-/**
- * Steps done in the run on the stage, or null while unknown. Unlike `progress`, it follows undo and restart.
- */
-export const doneInRun = signal<readonly number[] | null>(null);
+const state = {
+  /**
+   * Steps done in the run on the stage, or null while unknown. Unlike `progress`, it follows undo and restart.
+   */
+  doneInRun: signal<readonly number[] | null>(null),
+};
+
+export const { doneInRun } = readOnly(state);
 
 /** Watches the run and marks steps as done. Returns a function that stops watching. */
 export function watchTasks(lesson: Lesson): () => void {
   const stepIndices = taskIndices(lesson);
-  doneInRun.value = null;
+  state.doneInRun.value = null;
   return watchProgress({
     of: () => ({ exercise: exerciseOf(lesson, actions.peek()) }),
     stage: signal(lesson.scenario),
     done: (taken) => taken,
     onProgress: (progress) => {
-      doneInRun.value = progress && stepIndices.filter((_, nth) => progress.met[nth]);
+      state.doneInRun.value = progress && stepIndices.filter((_, nth) => progress.met[nth]);
       doneInRun.value?.forEach((index) => finish(lesson.id, index));
     },
   });

@@ -21,7 +21,7 @@ import {
   notifyAboutMoment,
 } from '../../state/run/run';
 import { playTo } from '../../state/controls/tour';
-import { lesson as openLesson, step } from '../state/current';
+import { lesson as openLesson, showStep, step } from '../state/current';
 import { demonstrate, demonstrateAnew, isDoneAt, stopOf, tasksDoneAt, type Position } from './demonstration';
 import { departureOf } from './departure';
 import type { Lesson } from './lesson';
@@ -158,7 +158,7 @@ export function isAtOtherStep(lesson: Lesson, index: number, done: readonly numb
 
 /** Goes to a step. Its text describes the run after the earlier tasks, so any other run gives way to that one. */
 export async function goToStep(lesson: Lesson, index: number): Promise<void> {
-  step.value = index;
+  showStep(index);
   if (!isRunOf(lesson.scenario)) return;
   const isMine = claimStage(lesson);
   const from = position();

@@ -4,18 +4,23 @@ import { openText } from '../../state/run/open-text';
 import { showGuide, turnLesson, wantsGuide } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';
 import { notifyAboutMoment } from '../../state/run/run';
-import { beginLesson, lesson, step } from '../state/current';
+import { readOnly } from '../../state/read-only';
+import { beginLesson, lesson, showStep, step } from '../state/current';
 import { isDoneAt, type Position } from './demonstration';
 import { LESSONS, type Lesson } from './lesson';
 import { goToStep, nextMove, playingTask, playTask, position } from './play-task';
 import { finish } from '../state/progress';
 import { isRunOf } from '../exercise/watch-progress';
 
-/** The questions answered since the lesson was opened. Stored progress would give the answers away to the audience. */
-export const answered = signal<readonly number[]>([]);
+const state = {
+  /** The questions answered since the lesson was opened. Stored progress would give the answers away to the audience. */
+  answered: signal<readonly number[]>([]),
+};
+
+export const { answered } = readOnly(state);
 
 export function answer({ id }: Lesson, index: number): void {
-  answered.value = [...answered.value, index];
+  state.answered.value = [...answered.value, index];
   finish(id, index);
 }
 
@@ -30,7 +35,7 @@ const presented = computed(() =>
 export function followPresenter(): () => void {
   const ends = [
     lesson.subscribe(() => {
-      answered.value = [];
+      state.answered.value = [];
       starts.clear();
     }),
     effect(() => {
@@ -83,6 +88,7 @@ async function back(at: Lesson, index: number): Promise<void> {
   const start = starts.get(index);
   starts.delete(index);
   if (start) await openText(at.scenario, null, { actions: start.actions, to: start.now });
-  else if (answered.value.includes(index)) answered.value = answered.value.filter((other) => other !== index);
-  else step.value = Math.max(index - 1, 0);
+  else if (answered.value.includes(index))
+    state.answered.value = answered.value.filter((other) => other !== index);
+  else showStep(Math.max(index - 1, 0));
 }

@@ -4,7 +4,7 @@ import { Card, CardGroup, Intro } from '../../site/cards';
 import { CORE, practiceOf, shortestFirst } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
 import { chapterNumber } from '../../state/learner/essay';
-import { practiceFilter, type PracticeFilter } from '../../state/places/practice-filter';
+import { filterPractice, practiceFilter, type PracticeFilter } from '../../state/places/practice-filter';
 import { manualAddress } from '../../ui/manual-topics';
 import { ActivityCards, PracticeList } from './practice-list';
 
@@ -53,11 +53,7 @@ function Filters() {
     <>
       <div class="site-filters" role="group" aria-label="What you do">
         {[undefined, ...PRACTICE_VERBS].map((one) => (
-          <button
-            key={one}
-            aria-pressed={one === verb}
-            onClick={() => (practiceFilter.value = { verb: one })}
-          >
+          <button key={one} aria-pressed={one === verb} onClick={() => filterPractice({ verb: one })}>
             {one ?? 'All'}
           </button>
         ))}
@@ -69,7 +65,7 @@ function Filters() {
               key={one}
               class="quiet"
               aria-pressed={one === kindName}
-              onClick={() => (practiceFilter.value = { verb, kindName: one })}
+              onClick={() => filterPractice({ verb, kindName: one })}
             >
               {one ?? 'Any kind'}
             </button>

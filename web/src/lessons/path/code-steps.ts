@@ -9,6 +9,7 @@ import { storeAchievement } from '../../state/learner/progress';
 import { openDialog } from '../../ui/dialogs';
 import { leaveActivity } from '../../state/learner/learning';
 import { learnerKey, student } from '../../state/learner/student';
+import { readOnly } from '../../state/read-only';
 
 const solvedKeyOf = (who: string) => learnerKey('steps-solved', who);
 
@@ -20,12 +21,20 @@ export function solveCodeStep(id: string, who = student.peek()): void {
   storeAchievement(solvedKeyOf(who), [...solved].join(' '));
 }
 
-/** The step that waits for the student's choice of language. */
-export const awaitsLanguage = signal<string | null>(null);
+const state = {
+  /** The step that waits for the student's choice of language. */
+  awaitsLanguage: signal<string | null>(null),
+};
+
+export const { awaitsLanguage } = readOnly(state);
+
+export function stopAwaitingLanguage(): void {
+  state.awaitsLanguage.value = null;
+}
 
 export async function openCodeStep(id: string, chosen?: Language): Promise<void> {
   const language = chosen ?? storedCodingLanguage();
-  awaitsLanguage.value = language ? null : id;
+  state.awaitsLanguage.value = language ? null : id;
   if (!language) return;
   storeCodingLanguage(language);
   const workbench = await programs();

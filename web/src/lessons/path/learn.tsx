@@ -10,16 +10,16 @@ import { CORE } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
 import { takePassedProgress } from '../../site/progress-drop';
 import { notify } from '../../state/browser/notices';
-import { openAssignmentTask } from '../../state/places/assignment-task';
+import { expandAssignmentTask, openAssignmentTask } from '../../state/places/assignment-task';
 import { chapterNumber } from '../../state/learner/essay';
-import { practiceFilter } from '../../state/places/practice-filter';
+import { filterPractice } from '../../state/places/practice-filter';
 import { AskFirst } from '../../ui/fields';
 import { isFocusFree } from '../../ui/focus';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { StorageNote } from '../answers/storage-note';
 import { hasBegunChapter } from './chapter-progress';
-import { awaitsLanguage } from './code-steps';
+import { stopAwaitingLanguage } from './code-steps';
 import { CurrentAssignment } from '../assignment/current-assignment';
 import css from './learn.css?inline';
 import { PathMap } from './path-map';
@@ -46,7 +46,7 @@ function openPassedProgress(): void {
 
 export function Learn() {
   useEffect(openPassedProgress, []);
-  useEffect(() => () => void (awaitsLanguage.value = null), []);
+  useEffect(() => stopAwaitingLanguage, []);
 
   // The button that opens an assignment is gone once it is open.
   const assignment = useRef<HTMLHeadingElement>(null);
@@ -61,7 +61,7 @@ export function Learn() {
   useEffect(() => {
     if (!linked) return;
     setPracticed(linked);
-    openAssignmentTask.value = null;
+    expandAssignmentTask(null);
   }, [linked]);
 
   const next = activityToContinue();
@@ -91,11 +91,7 @@ export function Learn() {
         <a class="link-button" href={DESTINATIONS.rules.address}>
           {DESTINATIONS.rules.title}
         </a>
-        <a
-          class="link-button"
-          href={DESTINATIONS.practice.address}
-          onClick={() => (practiceFilter.value = {})}
-        >
+        <a class="link-button" href={DESTINATIONS.practice.address} onClick={() => filterPractice({})}>
           {DESTINATIONS.practice.title}
         </a>
       </nav>

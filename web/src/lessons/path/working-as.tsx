@@ -12,6 +12,7 @@ import {
   addStudent,
   authorQuestion,
   continueAs,
+  dropPendingName,
   enterName,
   pendingName,
   removeStudent,
@@ -144,7 +145,7 @@ function People({ correctName }: { correctName(): void }) {
   const combines = useSignal(false);
 
   function start(name: string): void {
-    pendingName.value = null;
+    dropPendingName();
     void afterLeaving(() => addStudent(name));
   }
 

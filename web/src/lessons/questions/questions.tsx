@@ -17,18 +17,19 @@ import { givenIn, overlongOf, withGiven, type TypedAnswers } from '../answers/qu
 import { answerOf } from '../answers/store';
 import type { CurrentExercise } from '../state/current';
 import { check } from '../exercise/check';
-import { answers } from '../exercise/kinds/predict';
 import { taskOf } from '../exercise/owner';
 import { hasQuestions, startOf } from '../exercise/scenario';
 import { isOnStage } from '../exercise/stage';
 import { goalProgress } from '../exercise/verdict';
 import { describeSolution } from '../../engine/words/describe-action';
 import { examine } from '../exercise/examiner';
+import { answers, typeAnswer } from '../exercise/student-work';
 import noRunCss from './no-run.css?inline';
 import { Reason, QuestionField } from './question';
 import css from './questions.css?inline';
 import {
   carryOver,
+  hideAnswer,
   itemCount,
   playSolution,
   practiceKeys,
@@ -127,7 +128,7 @@ export function Questions({ exercise, goal }: { exercise: CurrentExercise; goal:
     const showsVerdict = checked.value !== null && checked.value[id] === given[id];
 
     function set(text: string): void {
-      if (exercise.back) answers.value = { ...answers.value, [id]: text };
+      if (exercise.back) typeAnswer(id, text);
       else batch(() => answerQuestion(task, { id, text, maxLength, blankFile: blankFile! }));
     }
 
@@ -240,7 +241,7 @@ function PracticeButtons({ exercise, checkAll }: { exercise: CurrentExercise; ch
         <button class="primary" onClick={checkAll}>
           Check
         </button>
-        <button onClick={() => (isShown ? (shownKeys.value = null) : void showAnswer(exercise))}>
+        <button onClick={() => (isShown ? hideAnswer() : void showAnswer(exercise))}>
           {isShown ? 'Hide the answer' : 'Show the answer'}
         </button>
         {canPlayOn && <button onClick={play}>Play on</button>}

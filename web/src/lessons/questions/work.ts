@@ -7,6 +7,7 @@ import { presenting } from '../../panels/view';
 import { endsAtQuestions } from '../../state/run/limits';
 import { actions, ask, frame, notifyAboutMoment, pause, play, playing, runsSeen } from '../../state/run/run';
 import { markStart } from '../../state/inquiries/timeline';
+import { readOnly } from '../../state/read-only';
 import { earlierAnswers } from '../answers/edited';
 import { draftIn } from '../answers/exercise-draft';
 import { judgeAnswer, scored } from '../answers/score';
@@ -27,11 +28,14 @@ import { goalProgress } from '../exercise/verdict';
 import { examine, inquire } from '../exercise/examiner';
 import { timed } from '../exercise/watch-progress';
 
-/** The keys of a practice task, once the student has asked for them. */
-export const shownKeys = signal<AnswerKeys | null>(null);
+const state = {
+  /** The keys of a practice task, once the student has asked for them. */
+  shownKeys: signal<AnswerKeys | null>(null),
+  /** In Present: the position of the one question or goal that the room sees. */
+  presentedItem: signal(0),
+};
 
-/** In Present: the position of the one question or goal that the room sees. */
-export const presentedItem = signal(0);
+export const { shownKeys, presentedItem } = readOnly(state);
 
 export const itemCount = ({ questions, goal }: CurrentExercise): number =>
   (questions?.list.length ?? 0) + (goal.length > 0 ? 1 : 0);
@@ -42,7 +46,11 @@ export const practiceKeys = (at: CurrentExercise): Promise<AnswerKeys | null> =>
 export async function showAnswer(at: CurrentExercise): Promise<void> {
   const item = presentedItem.peek();
   const keys = await practiceKeys(at);
-  if (exercise.peek() === at && presentedItem.peek() === item) shownKeys.value = keys;
+  if (exercise.peek() === at && presentedItem.peek() === item) state.shownKeys.value = keys;
+}
+
+export function hideAnswer(): void {
+  state.shownKeys.value = null;
 }
 
 /** Presents another question, without its answer. */
@@ -50,8 +58,8 @@ export function presentItem(at: CurrentExercise, nth: number): void {
   if (nth < 0 || nth >= itemCount(at)) return;
 
   batch(() => {
-    shownKeys.value = null;
-    presentedItem.value = nth;
+    hideAnswer();
+    state.presentedItem.value = nth;
   });
 }
 
@@ -121,7 +129,7 @@ export function watchQuestions(at: CurrentExercise): () => void {
 
   return () => {
     for (const end of ends) end();
-    shownKeys.value = null;
+    hideAnswer();
   };
 }
 
@@ -133,14 +141,14 @@ function present(at: CurrentExercise): () => void {
   turnLesson.value = async (direction) => {
     const isShown = shownKeys.peek() !== null;
     if (direction > 0 && !isShown && at.questions?.isPractice) await showAnswer(at);
-    else if (direction < 0 && isShown) shownKeys.value = null;
+    else if (direction < 0 && isShown) hideAnswer();
     else presentItem(at, presentedItem.peek() + direction);
   };
 
   return () => {
     turnLesson.value = null;
     // The card shows all questions again, and the room must not see all their answers.
-    shownKeys.value = null;
+    hideAnswer();
   };
 }
 

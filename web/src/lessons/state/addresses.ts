@@ -6,13 +6,13 @@ import { idOfStep } from '../../share/assignment';
 import { addressOf } from '../../site/activity';
 import { findActivity } from '../../site/catalog';
 import { tasksOf } from '../../site/next-target';
-import { activityOnStage } from '../../state/learner/learning';
+import { reportActivityOnStage } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
+import { readOnly } from '../../state/read-only';
 import { openDialog } from '../../ui/dialogs';
 import { awaitsLanguage, openCodeStep } from '../path/code-steps';
 import { resolveExercise } from '../assignment/exercise';
-import { exercise, leaveLesson, lesson, step } from './current';
-import { leaveExercise } from '../exercise/open';
+import { exercise, leaveExercise, leaveLesson, lesson, step } from './current';
 import { isOnStage } from '../exercise/stage';
 import { goToStep } from '../lesson/play-task';
 import { goToExercise, goToLesson } from './resume';
@@ -30,7 +30,7 @@ function currentAddress(): string | null {
   return null;
 }
 
-effect(() => void (activityOnStage.value = currentAddress()));
+effect(() => reportActivityOnStage(currentAddress()));
 
 function notifyUnknown(what: string): void {
   notify(`This link points to ${what} that this page does not have.`);
@@ -60,8 +60,12 @@ export async function openExercise(id: string): Promise<void> {
   else notifyUnknown('an exercise');
 }
 
-/** The coding step that the dialog asks a language for. */
-export const stepToOpen = signal('');
+const state = {
+  /** The coding step that the dialog asks a language for. */
+  stepToOpen: signal(''),
+};
+
+export const { stepToOpen } = readOnly(state);
 
 export async function openStep(id: string): Promise<void> {
   const assigned = currentAssignment.peek()?.steps?.find((one) => idOfStep(one) === id);
@@ -79,12 +83,12 @@ export async function openStep(id: string): Promise<void> {
   await openCodeStep(id);
 
   if (awaitsLanguage.peek() === id) {
-    stepToOpen.value = id;
+    state.stepToOpen.value = id;
     openDialog.value = 'language';
   }
 }
 
 export function leave(): void {
   leaveLesson();
-  if (exercise.peek()) leaveExercise();
+  leaveExercise();
 }

@@ -1,5 +1,5 @@
 /** The current lesson and its step, or the current exercise. */
-import { batch, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { ForWhom, OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { clearForm } from '../../panels/client/next-request';
 import { openText } from '../../state/run/open-text';
@@ -14,9 +14,7 @@ import { ScopedNotices, type notify } from '../../state/browser/notices';
 import type { Frame, Hold } from '../../engine/protocol/protocol';
 import { currentAssignment } from '../../site/assignment';
 import { held } from '../../state/run/limits';
-
-export const lesson = signal<Lesson | null>(null);
-export const step = signal(0);
+import { readOnly } from '../../state/read-only';
 
 export interface CurrentExercise extends OpenExercise {
   /** A tab that has updated from an earlier release may have no owner. */
@@ -25,7 +23,48 @@ export interface CurrentExercise extends OpenExercise {
   back?: () => void;
 }
 
-export const exercise = signal<CurrentExercise | null>(null);
+/** A lesson and an exercise are never open together. */
+type Activity = { kind: 'lesson'; lesson: Lesson } | { kind: 'exercise'; exercise: CurrentExercise };
+
+const activity = signal<Activity | null>(null);
+
+export const lesson = computed(() => (activity.value?.kind === 'lesson' ? activity.value.lesson : null));
+export const exercise = computed(() =>
+  activity.value?.kind === 'exercise' ? activity.value.exercise : null,
+);
+
+const state = {
+  /** The position of the lesson's step that is shown. */
+  step: signal(0),
+};
+
+export const { step } = readOnly(state);
+
+/** Shows a lesson's card at this step. The caller puts its run on the stage. */
+export function showLesson(shown: Lesson, stepIndex: number): void {
+  batch(() => {
+    activity.value = { kind: 'lesson', lesson: shown };
+    state.step.value = stepIndex;
+  });
+}
+
+/** Changes only the card, and leaves the run as it is. */
+export function showStep(index: number): void {
+  state.step.value = index;
+}
+
+export function leaveLesson(): void {
+  if (lesson.peek()) activity.value = null;
+}
+
+/** Shows an exercise's card. The caller puts its run on the stage. */
+export function showExercise(shown: CurrentExercise): void {
+  activity.value = { kind: 'exercise', exercise: shown };
+}
+
+export function leaveExercise(): void {
+  if (exercise.peek()) activity.value = null;
+}
 
 /** Resets the page to what the texts assume: default speeds, an empty request field and no open sheet. */
 export function resetView(): void {
@@ -47,15 +86,9 @@ export async function beginLesson(id: string, anew = false): Promise<void> {
   batch(() => {
     // Only now: until here the old run was still playing, and could mark steps as done again.
     if (anew) startOver(id);
-    exercise.value = null;
-    lesson.value = found;
-    step.value = 0;
+    showLesson(found, 0);
     openDialog.value = null;
   });
-}
-
-export function leaveLesson(): void {
-  lesson.value = null;
 }
 
 /** The limit of the submission format. */

@@ -1,5 +1,4 @@
 /** Saves the current lesson or exercise when the page closes, and restores it after a reload. */
-import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { openText } from '../../state/run/open-text';
 import { alignWith } from '../../panels/share/opening';
@@ -8,14 +7,14 @@ import { storeOpenLesson } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { actions, ask, frame, scenarioText, settings, playControls, type At } from '../../state/run/run';
-import { currentWork, restoreExercise, type ExerciseWork } from './resume';
-import { exercise, lesson, step } from './current';
+import { restoreExercise } from './resume';
+import { exercise, lesson, showLesson, step } from './current';
 import { examine } from '../exercise/examiner';
 import { check } from '../exercise/check';
 import { isDraftStale, seenWork } from '../exercise/draft';
-import { revealed } from '../exercise/kinds/predict';
 import { taskOf } from '../exercise/owner';
 import { stage, whileOpening } from '../exercise/stage';
+import { currentWork, revealed, type ExerciseWork } from '../exercise/student-work';
 import { workOnDisk } from '../answers/exercise-draft';
 import { loadLesson } from '../lesson/lesson';
 
@@ -123,10 +122,8 @@ async function restoreRun(run: SavedRun): Promise<void> {
 async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<boolean> {
   const found = await importOrNotify(() => loadLesson(id));
   if (!found?.steps[at] || isTaskOpen()) return false;
-  batch(() => {
-    lesson.value = found;
-    step.value = at;
-  });
+
+  showLesson(found, at);
   return true;
 }
 

@@ -8,46 +8,27 @@ import { importOrNotify } from '../../state/browser/parts';
 import { actions, frame, type At } from '../../state/run/run';
 import '../answers/autosave';
 import { storedDraft } from '../answers/exercise-draft';
-import { beginLesson, resetView, exercise, lesson, step, type CurrentExercise } from './current';
-import { hintsShown, seenWork } from '../exercise/draft';
-import { namedRule } from '../exercise/kinds/bug';
-import { answers, revealed } from '../exercise/kinds/predict';
-import { remainingActions } from '../exercise/kinds/shrink';
-import { tuning } from '../exercise/kinds/tune';
+import { beginLesson, exercise, lesson, resetView, showLesson, step, type CurrentExercise } from './current';
+import { makeCurrent, seenWork } from '../exercise/draft';
 import { continueExercise } from '../exercise/open';
 import { kindOf } from '../exercise/kinds/all';
 import { isForCurrentStudent, taskOf } from '../exercise/owner';
 import { isOnStage, resumeStage, setPosition } from '../exercise/stage';
-import { goalProgress, judgement } from '../exercise/verdict';
 import { isRunOf } from '../exercise/watch-progress';
+import { showWork, type ExerciseWork } from '../exercise/student-work';
 import { loadLesson } from '../lesson/lesson';
 import { goToStep } from '../lesson/play-task';
 import { doneIn } from './progress';
 import { ownerOfTask } from '../answers/owner';
 import { leaveTask } from '../../panels/tasks/leave-task';
 import { onAnotherStudent } from '../../state/learner/student';
-import { pendingName } from '../answers/people';
-
-/** The state of an exercise apart from its run. These keys are stored, so they must not change. */
-const workSignals = { left: remainingActions, answers, chosen: tuning, namedRule, revealed, hintsShown };
-export type ExerciseWork = { [Name in keyof typeof workSignals]: (typeof workSignals)[Name]['value'] };
-
-export const currentWork = (): ExerciseWork =>
-  Object.fromEntries(
-    Object.entries(workSignals).map(([name, { value }]) => [name, value]),
-  ) as unknown as ExerciseWork;
+import { readOnly } from '../../state/read-only';
 
 /** Makes an exercise the current one again after a reload. If the stored draft is no longer `base`, that draft wins. */
 export function restoreExercise(at: CurrentExercise, done: ExerciseWork, base: string): void {
   batch(() => {
-    for (const [name, signal] of Object.entries(workSignals)) {
-      (signal as { value: unknown }).value = done[name as keyof ExerciseWork];
-    }
-    pendingName.value = null;
-    goalProgress.value = null;
-    judgement.value = null;
-    lesson.value = null;
-    exercise.value = at;
+    showWork(done);
+    makeCurrent(at);
   });
 
   seenWork.set(at, base);
@@ -56,15 +37,19 @@ export function restoreExercise(at: CurrentExercise, done: ExerciseWork, base: s
 
 const keyOf = ({ exercise, key = '' }: ForWhom): string => key + exercise;
 
-/** Counts returns to the current lesson or exercise. Its card takes the focus on each. */
-export const visitCount = signal(0);
+const state = {
+  /** Counts returns to the current lesson or exercise. Its card takes the focus on each. */
+  visitCount: signal(0),
+};
+
+export const { visitCount } = readOnly(state);
 
 function showCard(): void {
   batch(() => {
     openDialog.value = null;
     view.value = null;
     workbench.value = null;
-    visitCount.value += 1;
+    state.visitCount.value += 1;
   });
 }
 
@@ -129,9 +114,7 @@ export async function goToLesson(id: string): Promise<void> {
   closeAllPanels();
   if (await openText(found.scenario, null, before.run)) return;
   batch(() => {
-    exercise.value = null;
-    lesson.value = found;
-    step.value = before.stepIndex;
+    showLesson(found, before.stepIndex);
     showCard();
   });
 }

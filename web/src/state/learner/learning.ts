@@ -13,6 +13,11 @@ export const learning = signal(false);
 /** The address of the lesson or exercise whose run is on the stage. */
 export const activityOnStage = signal<string | null>(null);
 
+/** The lessons are a layer above, and report here what they have put on the stage. */
+export function reportActivityOnStage(address: string | null): void {
+  activityOnStage.value = address;
+}
+
 interface Activities {
   openLesson(target: string): Promise<void>;
   openExercise(id: string): Promise<void>;

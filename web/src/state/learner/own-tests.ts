@@ -6,6 +6,7 @@
 import { signal } from '@preact/signals';
 import { isTestFile } from '../../files/test-file';
 import { embedded, writeStorage, readStorage } from '../browser/storage';
+import { readOnly } from '../read-only';
 
 export interface OwnTest {
   /** A new text gets a new id, even if the name is the same. */
@@ -25,7 +26,11 @@ let lastNumber = 0;
 /** The stored text when this tab last read it: another tab may add or remove tests. */
 let lastStoredText = readStoredText();
 
-export const ownTests = signal<readonly OwnTest[]>(parseTests(lastStoredText, []));
+const state = {
+  ownTests: signal<readonly OwnTest[]>(parseTests(lastStoredText, [])),
+};
+
+export const { ownTests } = readOnly(state);
 
 /** Adds a test, which replaces one of the same name. Adding the same test again does nothing. */
 export function storeTest(name: string, text: string): void {
@@ -83,7 +88,7 @@ function storeTests(tests: readonly OwnTest[]): void {
   for (let room = written.join().length; room > MAX_CHARACTERS && first < tests.length - 1; first++) {
     room -= written[first]!.length + 1;
   }
-  ownTests.value = tests.slice(first);
+  state.ownTests.value = tests.slice(first);
   writeStorage(STORAGE_KEY, `[${written.slice(first).join()}]`);
   // Storage may have refused it.
   lastStoredText = readStoredText();

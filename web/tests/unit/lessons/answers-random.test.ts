@@ -86,7 +86,7 @@ class Student {
     await tab.startOver();
     const length = this.maybe() ? Infinity : this.#below(solution.actions.length);
     await tab.perform({ ...solution, actions: solution.actions.slice(0, length) });
-    if (solution === HUNT) tab.namedRule.value = this.pick(['', HUNT.rule, 'ConsistencyCheck']);
+    if (solution === HUNT) tab.nameRule(this.pick(['', HUNT.rule, 'ConsistencyCheck']));
     await this.#finish(tab, id);
   }
 
@@ -99,7 +99,7 @@ class Student {
   /** Both settings get the same verdict on the practice seeds as on the secret ones. */
   async #tune(tab: Tab): Promise<void> {
     await tab.enter('tune-timeouts');
-    tab.tuning.value = { election_timeout_ms: [200, 600], heartbeat_ms: this.pick([50, 70]) };
+    tab.showWork({ chosen: { election_timeout_ms: [200, 600], heartbeat_ms: this.pick([50, 70]) } });
     await this.#finish(tab, 'tune-timeouts');
   }
 
@@ -108,11 +108,13 @@ class Student {
     vi.spyOn(crypto, 'getRandomValues').mockReturnValue(Uint8Array.of(0, 0, 0, this.#below(256)));
     await tab.enter('who-wins');
     await tab.startOver();
-    tab.answers.value = {
-      leader: `S${1 + this.#below(5)}`,
-      term: this.pick(['2', '3']),
-      entries: this.pick(['2', '3']),
-    };
+    tab.showWork({
+      answers: {
+        leader: `S${1 + this.#below(5)}`,
+        term: this.pick(['2', '3']),
+        entries: this.pick(['2', '3']),
+      },
+    });
     await tab.reveal(tab.exercise.value!);
     await this.#finish(tab, 'who-wins');
   }

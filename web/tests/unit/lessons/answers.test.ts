@@ -47,7 +47,7 @@ function withEditor(tab: Tab, draft: Program | null) {
     },
   };
   tab.setDebuggerLoader(() => Promise.resolve({ parts: { programs: () => editor } as never }));
-  tab.currentAssignment.value = ASSIGNMENT;
+  tab.switchAssignment(ASSIGNMENT);
   return editor;
 }
 
@@ -141,7 +141,7 @@ test('code that passed an earlier version of a step stays, but is not listed as 
   async function openHarder(): Promise<Tab> {
     const tab = await new StudentBrowser().open();
     withEditor(tab, null);
-    tab.currentAssignment.value = { ...ASSIGNMENT, steps: [harder] };
+    tab.switchAssignment({ ...ASSIGNMENT, steps: [harder] });
     return tab;
   }
 
@@ -173,7 +173,7 @@ test('a retitled step keeps its code, and another step with the same ID gets non
     const file = { text: programFile({ ...UNPLAYED, ...code(starter), step }) };
     const tab = await browser.open();
     withEditor(tab, null);
-    tab.currentAssignment.value = { ...ASSIGNMENT, steps: [file] };
+    tab.switchAssignment({ ...ASSIGNMENT, steps: [file] });
     return { tab, file };
   }
 
@@ -206,7 +206,7 @@ describe('a solution that was never checked', () => {
     const tab = await new StudentBrowser().open();
     await tab.enter('shrink-it');
     const stop = tab.watchExercise(tab.exercise.value!);
-    tab.remainingActions.value = tab.remainingActions.value.map((_, nth) => [0, 5, 6, 10, 11].includes(nth));
+    tab.showWork({ left: tab.remainingActions.value.map((_, nth) => [0, 5, 6, 10, 11].includes(nth)) });
     await tab.toggleAction(11);
     await tab.startOver();
     stop();
@@ -219,7 +219,7 @@ describe('a solution that was never checked', () => {
   test('survives more tuning, and gives way to one that is checked', async () => {
     const tab = await new StudentBrowser().open();
     const tune = (heartbeat_ms: number) =>
-      (tab.tuning.value = { election_timeout_ms: [200, 600], heartbeat_ms });
+      tab.showWork({ chosen: { election_timeout_ms: [200, 600], heartbeat_ms } });
     const submitted = async (): Promise<unknown> => JSON.parse(textsIn((await tab.save())!)[0]!);
 
     await tab.enter('tune-timeouts');
@@ -245,7 +245,8 @@ describe('hidden answers', () => {
       const tab = await browser.open();
       const labels: string[] = [];
       await tab.enter('find-the-bug');
-      for (const work of [() => null, () => tab.perform(HUNT), () => (tab.namedRule.value = rule)]) {
+      const steps: (() => unknown)[] = [() => null, () => tab.perform(HUNT), () => tab.nameRule(rule)];
+      for (const work of steps) {
         await work();
         await tab.add();
         labels.push(tab.label('find-the-bug'));
@@ -253,7 +254,7 @@ describe('hidden answers', () => {
       expect(labels).toEqual(['Needs a run', 'Needs the rule', 'Answered']);
 
       const seen = JSON.stringify([...browser.storage, tab.page.noticeText()]).replaceAll(rule, 'RULE');
-      tab.namedRule.value = other;
+      tab.nameRule(other);
       expect(await tab.add(), 'another rule asks first').toBe(true);
       return seen;
     }
@@ -267,14 +268,14 @@ describe('hidden answers', () => {
       const first = await browser.open();
       const second = await browser.open();
       await first.enter('who-wins');
-      first.answers.value = { leader: 'S1', term: '77', entries: '77' };
+      first.showWork({ answers: { leader: 'S1', term: '77', entries: '77' } });
       await second.enter('who-wins');
       const { seed } = first.exercise.value!;
       expect(second.exercise.value!.seed).toBe(seed);
 
       if (state === 'is full') fillStorage();
       await first.reveal(first.exercise.value!);
-      second.answers.value = { leader: 'S2', term: '2', entries: '2' };
+      second.showWork({ answers: { leader: 'S2', term: '2', entries: '2' } });
       await second.reveal(second.exercise.value!);
 
       if (state === 'is full') expect(second.exercise.value!.seed).not.toBe(seed);
@@ -400,12 +401,12 @@ test('two tabs share the teacher’s form and salt', async () => {
   const first = await openForm();
   const second = await openForm();
 
-  first.title.value = 'Week 5';
-  second.due.value = 'Friday';
-  first.exercises.value = [STOP];
-  first.formSalt.value = 'between us';
+  first.editForm({ title: 'Week 5' });
+  second.editForm({ due: 'Friday' });
+  first.editForm({ exercises: [STOP] });
+  first.changeFormSalt('between us');
   await browser.deliverEvents();
-  second.exercises.value = [...second.exercises.value, 'who-wins'];
+  second.editForm({ exercises: [...second.exercises.value, 'who-wins'] });
   await browser.deliverEvents();
 
   for (const { formNow, formSalt } of [first, second]) {

@@ -47,7 +47,7 @@ async function studentWithAnswers(): Promise<Tab> {
   const tab = await new StudentBrowser().open();
   await tab.enter('find-the-bug');
   await tab.perform(HUNT);
-  tab.namedRule.value = HUNT.rule;
+  tab.nameRule(HUNT.rule);
   await tab.add();
 
   for (const [nth, { answer }] of askExercise({ ask: 'puzzles', ...tab.task(PUZZLES) }).entries())

@@ -15,17 +15,17 @@ vi.mock('../../../src/lessons/exercise/examiner', () => ({
 test('a verdict is shown only if nothing else was chosen since', async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
-  const { check, tuning, judgement, watchExercise } = await import('../exercise-modules');
-  const { exercise } = await import('../../../src/lessons/state/current');
+  const { check, showWork, judgement, watchExercise } = await import('../exercise-modules');
+  const { showExercise } = await import('../../../src/lessons/state/current');
   const tuned = { id: 'tuned', title: 'Tuned', kind: 'tune', scenario: '{}', of: { exercise: 'tuned' } };
   const at = tuned as unknown as CurrentExercise;
   const verdict = { verdict: 'unsolved', parts: [] } as unknown as Judgement;
-  exercise.value = at;
+  showExercise(at);
   const end = watchExercise(at);
   for (const changes of [false, true]) {
     const checked = check(at);
     await new Promise((resolve) => setImmediate(resolve));
-    if (changes) tuning.value = { election_timeout_ms: [300, 600], heartbeat_ms: 50 };
+    if (changes) showWork({ chosen: { election_timeout_ms: [300, 600], heartbeat_ms: 50 } });
     judging.ends(verdict);
     await checked;
     expect(judgement.value).toEqual(changes ? null : verdict);
@@ -34,17 +34,17 @@ test('a verdict is shown only if nothing else was chosen since', async () => {
 });
 
 test('saving a submission reports the unmet parts, from the file or else from the page', async () => {
-  const { judgement, namedRule, goalProgress } = await import('../exercise-modules');
+  const { clearVerdict, nameRule, showProgress } = await import('../exercise-modules');
   const { countUnmet } = await import('../../../src/lessons/exercise/submit-exercise');
   const at = { goal: ['one', 'two', 'three'] } as CurrentExercise;
-  judgement.value = null;
+  clearVerdict();
   expect(countUnmet(at, '{ "claim": [true, false, false] }')).toBe(2);
   expect(countUnmet(at, '{}'), 'nothing is known').toBe(0);
-  goalProgress.value = { met: [true, false], idle: [false, false], used: 0, refused: null, complete: true };
+  showProgress({ met: [true, false], idle: [false, false], used: 0, refused: null, complete: true });
   expect(countUnmet(at, '{}'), 'the third is for the teacher to tell').toBe(1);
   const bug = { ...at, kind: 'bug' } as CurrentExercise;
   expect(countUnmet(bug, '{}'), 'but that no rule is named is known').toBe(2);
-  namedRule.value = 'VoteOncePerTerm';
+  nameRule('VoteOncePerTerm');
   expect(countUnmet(bug, '{}')).toBe(1);
 });
 
@@ -53,7 +53,7 @@ test('a numeric question needs a number as its answer', async () => {
   const exercise = await import('../exercise-modules');
   const term = { id: 'term', kind: 'a number' };
   const open = (said: string): boolean => {
-    exercise.answers.value = { term: said };
+    exercise.showWork({ answers: { term: said } });
     return !exercise.isAnswered(term);
   };
   expect(['', 'term 3', 'three', '3', '0', 'none'].map(open)).toEqual([
@@ -64,14 +64,14 @@ test('a numeric question needs a number as its answer', async () => {
     false,
     false,
   ]);
-  exercise.answers.value = { term: 'term 3' };
+  exercise.showWork({ answers: { term: 'term 3' } });
   expect(exercise.answerError(term)).toMatch(/^Enter a number/);
 });
 
 /** An exercise whose run is on the stage. */
 async function begins(id: string, given: object): Promise<CurrentExercise> {
   const { stage } = await import('../exercise-modules');
-  const { exercise } = await import('../../../src/lessons/state/current');
+  const { exercise, showExercise } = await import('../../../src/lessons/state/current');
   const run = await import('../../../src/state/run/run');
   const at = {
     id,
@@ -81,10 +81,10 @@ async function begins(id: string, given: object): Promise<CurrentExercise> {
     of: { exercise: id, studentName: 'ada' },
     ...given,
   };
-  exercise.value = at as unknown as CurrentExercise;
+  showExercise(at as unknown as CurrentExercise);
   run.scenarioText.value = stage.value;
   run.settings.value = { seed: 1 } as Settings;
-  return exercise.value;
+  return exercise.value!;
 }
 
 test('a secret rule is hidden in its run, but not in the next exercise’s', async () => {

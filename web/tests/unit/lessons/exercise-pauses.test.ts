@@ -43,7 +43,7 @@ const BREAKS_EARLY = /figure-8|forgotten-vote/;
 async function checkAtPause(folder: string, solution: Solution) {
   renameStudent(solution.studentName ?? 'ada');
   await work.beginExercise({ exercise: exerciseIn(folder).id });
-  work.namedRule.value = solution.rule ?? '';
+  work.nameRule(solution.rule ?? '');
   const actions = solution.actions.map(({ at_ms, ...action }) => ({ at: Math.round(at_ms * 1000), action }));
   const end = solution.until_ms * 1000;
   await run.open(work.stage.value, { actions, to: end });

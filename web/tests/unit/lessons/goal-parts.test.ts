@@ -20,10 +20,9 @@ beforeEach(async () => {
 /** The state of the goal's parts at a time of the current run, after these actions. */
 async function standAt(now_ms: number, actions: { at_ms: number; do: string }[]): Promise<PartStatus[]> {
   const { exercise } = await import('../../../src/lessons/state/current');
-  const { goalProgress } = await import('../exercise-modules');
-  const { partsOf } = await import('../exercise-modules');
+  const { partsOf, showProgress } = await import('../exercise-modules');
   const at = exercise.value!;
-  goalProgress.value = askExercise({ ask: 'progress', ...at.of, actions, now_ms });
+  showProgress(askExercise({ ask: 'progress', ...at.of, actions, now_ms }));
   return partsOf(at);
 }
 

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import { showWork } from '../../../src/lessons/exercise/student-work';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({
@@ -24,7 +25,7 @@ test('the name is asked for first, and changing it after answering needs confirm
   await setName('bob', true);
 
   const hers = at.value;
-  answers.value = { term: '3' };
+  showWork({ answers: { term: '3' } });
   await setName('ada');
   expect([at.value, studentName.value, pendingName.value]).toEqual([hers, 'bob', 'ada']);
   await setName('bob');

@@ -74,7 +74,7 @@ describe('before the student has answered', () => {
 
 test('once she has answered it goes on', async () => {
   const { exercise: at } = await import('../../../src/lessons/state/current');
-  exercise.answers.value = { leader: 'S1', term: '1', last: '1' };
+  exercise.showWork({ answers: { leader: 'S1', term: '1', last: '1' } });
   await exercise.reveal(at.value!);
   await page.run.ask({ type: 'advance', to: 2 * SHOWN });
   expect(now()).toBe(2 * SHOWN);

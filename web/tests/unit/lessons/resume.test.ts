@@ -30,7 +30,7 @@ describe('an exercise', () => {
     await list.goToExercise({ exercise: 'two-leaders' });
     await page.run.ask({ type: 'advance', to: 200_000 });
     await page.run.act({ do: 'isolate', replica: 'S1' });
-    at.hintsShown.value = 1;
+    at.showWork({ hintsShown: 1 });
     hash = page.hash();
   });
 
@@ -50,7 +50,7 @@ describe('an exercise', () => {
 
   test('resumes after switching to another one, and so does the other', async () => {
     await list.goToExercise({ exercise: 'shrink-it' });
-    at.remainingActions.value = at.remainingActions.value.with(2, false);
+    at.showWork({ left: at.remainingActions.value.with(2, false) });
     await list.goToExercise({ exercise: 'two-leaders' });
     isAsSheLeftIt();
     await list.goToExercise({ exercise: 'shrink-it' });
@@ -78,7 +78,7 @@ describe('an exercise', () => {
     const bug = { exercise: 'find-the-bug' };
     renameStudent('ada');
     await list.goToExercise(bug);
-    at.namedRule.value = 'VoteOncePerTerm';
+    at.nameRule('VoteOncePerTerm');
     await list.goToExercise({ exercise: 'two-leaders' });
     await list.goToExercise(bug);
     expect(at.namedRule.value).toBe('VoteOncePerTerm');
@@ -86,7 +86,7 @@ describe('an exercise', () => {
     renameStudent('grace');
     await list.goToExercise(bug);
     expect(at.namedRule.value).toBe('');
-    at.namedRule.value = 'CandidateLogUpToDate';
+    at.nameRule('CandidateLogUpToDate');
     renameStudent('ada');
     await list.goToExercise(bug);
     expect(at.namedRule.value, 'hers is still there').toBe('VoteOncePerTerm');
@@ -103,7 +103,7 @@ describe('a lesson', () => {
     expect(at.lesson.value?.id).toBe(MINE);
     await page.run.ask({ type: 'advance', to: 100_000 });
     await page.run.act({ do: 'crash', replica: 'S1' });
-    at.step.value = 2;
+    at.showStep(2);
     hash = page.hash();
   });
 
@@ -148,7 +148,7 @@ describe('a lesson', () => {
     expect([at.step.value, page.run.actions.value]).toEqual([0, []]);
     const { steps } = at.lesson.value!;
     steps.forEach((_, nth) => finish(MINE, nth));
-    at.step.value = steps.length - 1;
+    at.showStep(steps.length - 1);
     await list.goToLesson(OTHER);
     await list.goToLesson(MINE);
     expect(at.step.value).toBe(0);

@@ -1,9 +1,7 @@
 /** The student breaks a Raft that lacks a rule, and names the rule. */
-import { signal } from '@preact/signals';
 import type { ExerciseKind } from './kind';
 import { attempted, SCHEDULE } from './schedule';
-
-export const namedRule = signal('');
+import { namedRule, showWork } from '../student-work';
 
 export const BUG: ExerciseKind = {
   isPersonal: true,
@@ -11,7 +9,7 @@ export const BUG: ExerciseKind = {
   actsOnRun: () => true,
 
   showDraft(_, draft) {
-    namedRule.value = draft.rule ?? '';
+    showWork({ namedRule: draft.rule ?? '' });
   },
 
   draftOf(at, taken) {

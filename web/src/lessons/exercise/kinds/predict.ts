@@ -1,14 +1,8 @@
 /** The student sees the start of a run, and predicts what happens next. */
-import { signal } from '@preact/signals';
 import type { OpenExercise } from '../../../engine/protocol/exercise-protocol';
 import { numberIn } from '../../../share/typed-number';
+import { answers, revealed, showWork } from '../student-work';
 import type { ExerciseKind } from './kind';
-
-/** Keyed by question id. */
-export const answers = signal<Readonly<Record<string, string>>>({});
-
-/** Whether the student has let a prediction's run continue to the answer. */
-export const revealed = signal(false);
 
 /** The only kind of answer that may be empty. */
 export const TEXT = 'a text';
@@ -42,8 +36,10 @@ export const PREDICT: ExerciseKind = {
 
   showDraft(_, draft) {
     const given = draft.blank ? [] : (draft.answers ?? []);
-    answers.value = Object.fromEntries(given.map(({ question, answer }) => [question, answer]));
-    revealed.value = draft.revealed ?? false;
+    showWork({
+      answers: Object.fromEntries(given.map(({ question, answer }) => [question, answer])),
+      revealed: draft.revealed ?? false,
+    });
   },
 
   draftOf: (at) => ({ draw: at.of.draw ?? '', revealed: revealed.value, answers: predictionsOf(at) }),

@@ -1,12 +1,9 @@
 /** The student removes actions from a long run, until every remaining one is needed. */
-import { signal } from '@preact/signals';
 import type { OpenExercise, TimedAction } from '../../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../answers/same-json';
 import { fixedActionsOf, scriptOf } from '../scenario';
+import { remainingActions, showWork } from '../student-work';
 import type { ExerciseKind } from './kind';
-
-/** Which actions remain. */
-export const remainingActions = signal<boolean[]>([]);
 
 /** Which actions of a script are left. They keep their order. */
 function remainingIn(script: readonly TimedAction[], left: readonly TimedAction[]): boolean[] {
@@ -23,7 +20,7 @@ export const remainingOf = (of: OpenExercise): TimedAction[] =>
 
 export const SHRINK: ExerciseKind = {
   showDraft(of, draft) {
-    remainingActions.value = remainingIn(scriptOf(of), draft.actions ?? scriptOf(of));
+    showWork({ left: remainingIn(scriptOf(of), draft.actions ?? scriptOf(of)) });
   },
 
   draftOf: (at) => ({ actions: remainingOf(at) }),

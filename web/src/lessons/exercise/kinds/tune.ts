@@ -1,10 +1,8 @@
 /** The student chooses settings, which are tried on other seeds. */
-import { signal } from '@preact/signals';
 import type { OpenExercise, Tuned } from '../../../engine/protocol/exercise-protocol';
 import { scenarioOf } from '../scenario';
+import { tuning, showWork } from '../student-work';
 import type { ExerciseKind } from './kind';
-
-export const tuning = signal<Tuned>({ election_timeout_ms: [150, 300], heartbeat_ms: 50 });
 
 /** The scenario's settings, clamped to the ranges that the exercise allows. */
 function settingsOf(of: OpenExercise): Tuned {
@@ -24,7 +22,7 @@ export const TUNE: ExerciseKind = {
   isJudgedOnOtherRuns: true,
 
   showDraft(of, draft) {
-    tuning.value = draft.settings ?? settingsOf(of);
+    showWork({ chosen: draft.settings ?? settingsOf(of) });
   },
 
   draftOf: () => ({ settings: tuning.value }),
