@@ -4,12 +4,17 @@ import { useEffect } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { puzzleFragment, readPuzzleLink } from '../share/puzzle-link';
 import { notifyError } from '../state/browser/notices';
-import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../state/places/puzzles';
+import {
+  markRequestTaken,
+  puzzleRequest,
+  showPuzzleAddress,
+  type PuzzleRequest,
+} from '../state/places/puzzles';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
-import { draw, drawFirst, drawText, topic } from './draw/board';
+import { draw, drawFirst, drawText, expandTopic } from './draw/board';
 import { DrawAndAsk, drawStage } from './draw/draw-and-ask';
-import { game } from './repair/game';
+import { endGame, game } from './repair/game';
 import { beginPractice, Practice, practice, practicedPuzzle } from './practice/practice';
 import css from './puzzles.css?inline';
 import { beginRepair, REPAIR, Repair } from './repair/repair';
@@ -53,7 +58,7 @@ function showAddress(): (() => void) | undefined {
   const address = spec ? puzzleFragment({ practice: spec }) : ADDRESSES[part.value];
   let isCurrent = true;
   void Promise.resolve(address).then((fragment) => {
-    if (isCurrent) puzzleAddress.value = fragment;
+    if (isCurrent) showPuzzleAddress(fragment);
   });
   return () => (isCurrent = false);
 }
@@ -76,7 +81,7 @@ async function show(request: PuzzleRequest | null): Promise<void> {
   part.value = request.show === 'practice' || request.show === 'exam' ? request.show : 'draw';
   if (request.show === 'practice') await beginPractice(limits, request.question);
   if (request.show === 'stage') {
-    game.value = null;
+    endGame();
     await drawStage(limits);
   }
 }
@@ -85,7 +90,7 @@ async function show(request: PuzzleRequest | null): Promise<void> {
 async function showRepair(): Promise<void> {
   if (part.peek() === 'repair' && game.peek()) return;
 
-  game.value = null;
+  endGame();
   part.value = 'repair';
   await beginRepair('follower');
 }
@@ -93,7 +98,7 @@ async function showRepair(): Promise<void> {
 function leaveRepair(): void {
   if (part.peek() !== 'repair') return;
 
-  game.value = null;
+  endGame();
   part.value = 'draw';
 }
 
@@ -112,14 +117,14 @@ async function openLink(fragment: string): Promise<void> {
     notifyError(why, 'link');
     return;
   }
-  game.value = null;
+  endGame();
   part.value = 'draw';
 }
 
 function explore(puzzle: Puzzle, question: PuzzleSpec['question']): void {
   draw(puzzle);
-  topic.value = question;
-  game.value = null;
+  expandTopic(question);
+  endGame();
   part.value = 'draw';
   document.querySelector<HTMLElement>('.place-body')?.focus();
 }
@@ -131,7 +136,7 @@ export function Puzzles() {
     return puzzleRequest.subscribe((request) => {
       if (request !== null || isFirst) void follow(request);
       isFirst = false;
-      puzzleRequest.value = null;
+      markRequestTaken();
     });
   }, []);
   useEffect(() => effect(showAddress), []);

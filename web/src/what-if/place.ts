@@ -2,11 +2,16 @@
 import { signal } from '@preact/signals';
 import { readWhatIfLink, whatIfFragment, type WhatIfPlace } from '../share/what-if-link';
 import { notify, notifyError } from '../state/browser/notices';
-import { whatIfAddress } from '../state/places/what-if';
+import { showInPlace, whatIfAddress } from '../state/places/what-if';
+import { readOnly } from '../state/read-only';
 import { copied, copyByHand } from '../ui/clipboard';
 
-/** Null until the first address has been read. */
-export const place = signal<WhatIfPlace | null>(null);
+const state = {
+  /** Null until the first address has been read. */
+  place: signal<WhatIfPlace | null>(null),
+};
+
+export const { place } = readOnly(state);
 
 /** The address of `place`, to distinguish it from one that the user enters. */
 let known = '';
@@ -20,7 +25,7 @@ async function follow(address: string): Promise<void> {
   const read = await readWhatIfLink(address);
   if (known !== address) return;
   if ('view' in read) {
-    place.value = read;
+    state.place.value = read;
     return;
   }
   notifyError(read);
@@ -29,7 +34,7 @@ async function follow(address: string): Promise<void> {
 
 function showAddress(address: string): void {
   known = address;
-  whatIfAddress.value = address;
+  showInPlace('whatIf', address);
 }
 
 /** Browsers limit how often a page may change its address, so typing updates it only in a pause. */
@@ -37,7 +42,7 @@ const TYPING_PAUSE_MS = 350;
 
 /** Changes the view without a new entry in the browser's history. */
 export function replacePlace(next: WhatIfPlace): void {
-  place.value = next;
+  state.place.value = next;
   const update = async (): Promise<void> => {
     const address = await whatIfFragment(next);
     if (place.peek() === next) showAddress(address);
@@ -53,7 +58,7 @@ export function goTo(next: WhatIfPlace): void {
     const { href } = location;
     history.replaceState(history.state, '', left);
     history.pushState(history.state, '', href);
-    place.value = next;
+    state.place.value = next;
     showAddress(address);
   });
 }

@@ -7,9 +7,16 @@ import { notifyError } from '../../state/browser/notices';
 import { logsForTask } from '../../state/places/puzzles';
 import { colours } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { drawn, solve, solved, stopSolving, topic, unanswered, type Solved } from './board';
+import { drawn, expandTopic, solve, solved, stopSolving, topic, unanswered, type Solved } from './board';
 import { GameSetup } from './game-setup';
-import { chosenCandidate, entriesExcept, pointed, pointsAt, shownCandidate, type DrawnEntry } from './marks';
+import {
+  chooseCandidate,
+  entriesExcept,
+  pointsAt,
+  shownCandidate,
+  stopPointing,
+  type DrawnEntry,
+} from './marks';
 import { namesOf } from '../../share/puzzle-words';
 import { marked } from '../figure/picture';
 import { QUESTION_TITLES } from '../../share/puzzle-questions';
@@ -121,7 +128,7 @@ function Section({ id, brief, tone, children }: SectionProps) {
   return (
     <section class="puzzle-section">
       <h3>
-        <button aria-expanded={isOpen} aria-controls={bodyId} onClick={() => (topic.value = id)}>
+        <button aria-expanded={isOpen} aria-controls={bodyId} onClick={() => expandTopic(id)}>
           <Icon name={isOpen ? 'down' : 'right'} size={14} />
           {id === 'play' ? 'Repair these logs' : QUESTION_TITLES[id]}{' '}
           {brief && (
@@ -169,7 +176,7 @@ function Occurrence({ puzzle, answers }: Solved) {
 function Election({ puzzle, answers }: Solved) {
   const shown = shownCandidate(answers);
   const group = useId();
-  useEffect(() => () => void (pointed.value = null), []);
+  useEffect(() => stopPointing, []);
   if (shown === undefined) return <p>These logs have no election to show.</p>;
   return (
     <>
@@ -184,7 +191,7 @@ function Election({ puzzle, answers }: Solved) {
               type="radio"
               name={group}
               checked={replica === shown.replica}
-              onChange={() => (chosenCandidate.value = replica)}
+              onChange={() => chooseCandidate(replica)}
             />
             <span>
               <Verdict truth={wins} />
@@ -218,7 +225,7 @@ function Safety({ puzzle, answers }: Solved) {
   const stop = (): void => {
     overwriter.cancel();
     isSearching.value = false;
-    pointed.value = null;
+    stopPointing();
   };
   useEffect(() => stop, [puzzle]);
   if (safety === null) {

@@ -3,6 +3,7 @@ import { batch, signal } from '@preact/signals';
 import type { BadInput } from '../../engine/protocol/protocol';
 import type { Topic } from '../../share/puzzle-link';
 import { onAnotherStudent, student } from '../../state/learner/student';
+import { readOnly } from '../../state/read-only';
 import { FIRST_EXAMPLE, type Example } from '../logs/examples';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from '../logs/solver';
 import { storeDrawing, storedDrawings } from '../logs/stored-logs';
@@ -10,34 +11,31 @@ import type { Puzzle, PuzzleAnswers } from '../logs/types';
 
 const MAX_UNDO_STEPS = 200;
 
-/** Null until the first logs have been read. */
-export const drawn = signal<Puzzle | null>(null);
-
-/** Earlier drawings, oldest first. */
-export const earlier = signal<readonly Puzzle[]>([]);
-
-/** The drawings that Undo has left, with the next one for Redo last. */
-export const undone = signal<readonly Puzzle[]>([]);
-
-/** The text box: what the user typed, or else the drawing as text. */
-export const typed = signal<{ text: string; error: string | null }>({ text: '', error: null });
-
-/** How the text behind the drawing was understood. */
-export const readerNotes = signal<readonly string[]>([]);
-
-/** The question that is expanded. The marks on the logs belong to it. */
-export const topic = signal<Topic>('possible');
-
 export interface Solved {
   puzzle: Puzzle;
   answers: PuzzleAnswers;
 }
 
-/** The latest answers. During a search they are those of an earlier drawing. */
-export const solved = signal<Solved | null>(null);
+const state = {
+  /** Null until the first logs have been read. */
+  drawn: signal<Puzzle | null>(null),
+  /** Earlier drawings, oldest first. */
+  earlier: signal<readonly Puzzle[]>([]),
+  /** The drawings that Undo has left, with the next one for Redo last. */
+  undone: signal<readonly Puzzle[]>([]),
+  /** The text box: what the user typed, or else the drawing as text. */
+  typed: signal<{ text: string; error: string | null }>({ text: '', error: null }),
+  /** How the text behind the drawing was understood. */
+  readerNotes: signal<readonly string[]>([]),
+  /** The question that is expanded. The marks on the logs belong to it. */
+  topic: signal<Topic>('possible'),
+  /** The latest answers. During a search they are those of an earlier drawing. */
+  solved: signal<Solved | null>(null),
+  /** Why there are no answers, if no search is under way. */
+  unanswered: signal<string | null>(null),
+};
 
-/** Why there are no answers, if no search is under way. */
-export const unanswered = signal<string | null>(null);
+export const { drawn, earlier, undone, typed, readerNotes, topic, solved, unanswered } = readOnly(state);
 
 const searcher = new Searcher();
 
@@ -50,19 +48,23 @@ export function draw(puzzle: Puzzle): void {
   show(puzzle);
 }
 
+export function expandTopic(chosen: Topic): void {
+  state.topic.value = chosen;
+}
+
 export function undo(): void {
   const last = earlier.peek().at(-1);
   if (last === undefined) return;
-  earlier.value = earlier.peek().slice(0, -1);
-  undone.value = [...undone.peek(), drawn.peek()!];
+  state.earlier.value = earlier.peek().slice(0, -1);
+  state.undone.value = [...undone.peek(), drawn.peek()!];
   show(last);
 }
 
 export function redo(): void {
   const next = undone.peek().at(-1);
   if (next === undefined) return;
-  undone.value = undone.peek().slice(0, -1);
-  earlier.value = [...earlier.peek(), drawn.peek()!];
+  state.undone.value = undone.peek().slice(0, -1);
+  state.earlier.value = [...earlier.peek(), drawn.peek()!];
   show(next);
 }
 
@@ -74,8 +76,8 @@ export async function drawText(text: string, about?: Topic): Promise<BadInput | 
   if (change !== changes) return null;
   batch(() => {
     draw(read.answer);
-    readerNotes.value = notes;
-    if (about) topic.value = about;
+    state.readerNotes.value = notes;
+    if (about) state.topic.value = about;
   });
   return null;
 }
@@ -85,11 +87,11 @@ export const drawExample = ({ lines, topic: about }: Example) => drawText(lines.
 /** Follows the text box, and leaves its text as the user typed it. */
 export async function typeLogs(text: string): Promise<void> {
   const change = ++changes;
-  typed.value = { text, error: typed.peek().error };
+  state.typed.value = { text, error: typed.peek().error };
   const [read, notes] = await Promise.all([readLogs(text), readNotes(text)]);
   if (change !== changes) return;
-  typed.value = { text, error: 'refused' in read ? refusalText(read.refused) : null };
-  readerNotes.value = notes;
+  state.typed.value = { text, error: 'refused' in read ? refusalText(read.refused) : null };
+  state.readerNotes.value = notes;
   if ('refused' in read || JSON.stringify(read.answer) === JSON.stringify(drawn.peek())) return;
   remember();
   show(read.answer, 'typed');
@@ -114,9 +116,9 @@ export async function drawFirst(): Promise<void> {
 
   known = texts.join();
   batch(() => {
-    earlier.value = others.reverse();
-    undone.value = [];
-    if (stored.length === 0) topic.value = FIRST_EXAMPLE.topic;
+    state.earlier.value = others.reverse();
+    state.undone.value = [];
+    if (stored.length === 0) state.topic.value = FIRST_EXAMPLE.topic;
     show(latest, 'restored');
   });
 }
@@ -127,9 +129,9 @@ onAnotherStudent(() => {
   searcher.cancel();
 
   batch(() => {
-    drawn.value = solved.value = null;
-    earlier.value = undone.value = readerNotes.value = [];
-    typed.value = { text: '', error: null };
+    state.drawn.value = state.solved.value = null;
+    state.earlier.value = state.undone.value = state.readerNotes.value = [];
+    state.typed.value = { text: '', error: null };
   });
   if (wasShown) void drawFirst();
 });
@@ -139,14 +141,14 @@ function remember(): void {
   const now = drawn.peek();
   if (now === null) return;
 
-  earlier.value = [...earlier.peek(), ...undone.peek().slice(0, 1), now].slice(-MAX_UNDO_STEPS);
-  undone.value = [];
+  state.earlier.value = [...earlier.peek(), ...undone.peek().slice(0, 1), now].slice(-MAX_UNDO_STEPS);
+  state.undone.value = [];
 }
 
 function show(puzzle: Puzzle, how: 'drawn' | 'typed' | 'restored' = 'drawn'): void {
   const [change, author, isTyped] = [++changes, student.peek(), how === 'typed'];
-  drawn.value = puzzle;
-  if (!isTyped) readerNotes.value = [];
+  state.drawn.value = puzzle;
+  if (!isTyped) state.readerNotes.value = [];
   void solve();
   void writeLogs(puzzle).then((written) => {
     if ('refused' in written || author !== student.peek()) return;
@@ -156,18 +158,18 @@ function show(puzzle: Puzzle, how: 'drawn' | 'typed' | 'restored' = 'drawn'): vo
       storeDrawing(written.answer);
       known = storedDrawings().join();
     }
-    if (!isTyped && change === changes) typed.value = { text: written.answer.trimEnd(), error: null };
+    if (!isTyped && change === changes) state.typed.value = { text: written.answer.trimEnd(), error: null };
   });
 }
 
 export async function solve(): Promise<void> {
   const puzzle = drawn.peek();
   if (puzzle === null) return;
-  unanswered.value = null;
+  state.unanswered.value = null;
   const result = await searcher.search((worker) => worker.call('solvePuzzle', [puzzle]));
   if (result === null) return;
   if ('refused' in result) giveUp(refusalText(result.refused));
-  else solved.value = { puzzle, answers: result.answer };
+  else state.solved.value = { puzzle, answers: result.answer };
 }
 
 export function stopSolving(): void {
@@ -177,7 +179,7 @@ export function stopSolving(): void {
 
 function giveUp(why: string): void {
   batch(() => {
-    solved.value = null;
-    unanswered.value = why;
+    state.solved.value = null;
+    state.unanswered.value = why;
   });
 }

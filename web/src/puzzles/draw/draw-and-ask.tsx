@@ -23,7 +23,7 @@ import {
 import { EditorControls, LogsGrid } from './editor';
 import { emptied } from '../logs/edits';
 import { OTHER_EXAMPLES, PAPER_EXAMPLES, type Example } from '../logs/examples';
-import { game } from '../repair/game';
+import { endGame, game } from '../repair/game';
 import { GameView } from '../repair/game-view';
 import { marksFor, pointed } from './marks';
 import type { Mark } from '../figure/picture';
@@ -105,7 +105,7 @@ export function DrawAndAsk({ limits }: { limits: PuzzleLimits }) {
 
 function BackToDrawing() {
   return (
-    <button class="quiet" onClick={() => (game.value = null)}>
+    <button class="quiet" onClick={endGame}>
       <Icon name="left" size={14} />
       Back to drawing
     </button>

@@ -1,20 +1,32 @@
 /** Which entries each answer marks on the drawn logs. */
 import { signal } from '@preact/signals';
 import type { Topic } from '../../share/puzzle-link';
+import { readOnly } from '../../state/read-only';
 import type { Solved } from './board';
 import { marked, type Mark } from '../figure/picture';
 import type { Puzzle, PuzzleAnswers, PuzzleCandidate, PuzzleMark } from '../logs/types';
 
-/** The replica whose votes the user has asked for. */
-export const chosenCandidate = signal<number | null>(null);
+const state = {
+  /** The replica whose votes the user has asked for. */
+  chosenCandidate: signal<number | null>(null),
+  /** The marks of the line that has the pointer or the focus. They replace those of the answer. */
+  pointed: signal<readonly Mark[] | null>(null),
+};
 
-/** The marks of the line that has the pointer or the focus. They replace those of the answer. */
-export const pointed = signal<readonly Mark[] | null>(null);
+export const { chosenCandidate, pointed } = readOnly(state);
+
+export function chooseCandidate(replica: number): void {
+  state.chosenCandidate.value = replica;
+}
+
+export function stopPointing(): void {
+  state.pointed.value = null;
+}
 
 /** Event handlers that mark entries while their element has the pointer or the focus. */
 export function pointsAt(marks: readonly Mark[]) {
-  const [enter, leave] = [() => (pointed.value = marks), () => (pointed.value = null)];
-  return { onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave };
+  const enter = (): void => void (state.pointed.value = marks);
+  return { onPointerEnter: enter, onPointerLeave: stopPointing, onFocus: enter, onBlur: stopPointing };
 }
 
 export function shownCandidate({ candidates, winners }: PuzzleAnswers): PuzzleCandidate | undefined {

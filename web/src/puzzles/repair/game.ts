@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import { onAnotherStudent } from '../../state/learner/student';
 import { notify, notifyError } from '../../state/browser/notices';
+import { readOnly } from '../../state/read-only';
 import { highestTerm } from '../../share/puzzle-words';
 import { playMoves, Searcher } from '../logs/solver';
 import type { Puzzle, PuzzleGame, PuzzleLimits, PuzzleMove } from '../logs/types';
@@ -24,25 +25,33 @@ export interface Game {
   turns: Turn[];
 }
 
-export const game = signal<Game | null>(null);
+const state = {
+  game: signal<Game | null>(null),
+};
 
-onAnotherStudent(() => (game.value = null));
+export const { game } = readOnly(state);
+
+export function endGame(): void {
+  state.game.value = null;
+}
+
+onAnotherStudent(endGame);
 
 export async function startGame(start: Puzzle, role: Role): Promise<void> {
   const turn = await turnAfter(start, role, []);
-  if (turn) game.value = { role, start, turns: [turn] };
+  if (turn) state.game.value = { role, start, turns: [turn] };
 }
 
 export async function makeMove(move: PuzzleMove): Promise<void> {
   const now = game.peek();
   if (now === null) return;
   const turn = await turnAfter(now.start, now.role, [...now.turns.at(-1)!.moves, move]);
-  if (turn && game.peek() === now) game.value = { ...now, turns: [...now.turns, turn] };
+  if (turn && game.peek() === now) state.game.value = { ...now, turns: [...now.turns, turn] };
 }
 
 export function takeBackMove(): void {
   const now = game.peek();
-  if (now && now.turns.length > 1) game.value = { ...now, turns: now.turns.slice(0, -1) };
+  if (now && now.turns.length > 1) state.game.value = { ...now, turns: now.turns.slice(0, -1) };
 }
 
 async function turnAfter(start: Puzzle, role: Role, moves: PuzzleMove[]): Promise<Turn | null> {
@@ -50,8 +59,8 @@ async function turnAfter(start: Puzzle, role: Role, moves: PuzzleMove[]): Promis
   if (judged === null) return null;
   if (role === 'leader' || judged.pending || judged.done) return { moves, judged, state: judged };
   const more: PuzzleMove[] = [...moves, { do: 'next', to: null }];
-  const state = await stateAfter(start, more);
-  return state && { moves: more, judged, state };
+  const answered = await stateAfter(start, more);
+  return answered && { moves: more, judged, state: answered };
 }
 
 async function stateAfter(start: Puzzle, moves: PuzzleMove[]): Promise<PuzzleGame | null> {

@@ -11,7 +11,7 @@ export type PuzzleRequest =
   | { show: 'practice'; question?: 'possible' | 'winners' | 'safe' | undefined }
   | { show: 'link'; fragment: string };
 
-/** The place resets it once it has followed the request. */
+/** Null once the place has taken the request. */
 export const puzzleRequest = signal<PuzzleRequest | null>(null);
 
 /** The fragment that opens the place as it is now. */
@@ -19,6 +19,10 @@ export const puzzleAddress = signal('#puzzles');
 
 export function requestPuzzles(request: PuzzleRequest): void {
   puzzleRequest.value = request;
+}
+
+export function markRequestTaken(): void {
+  puzzleRequest.value = null;
 }
 
 export function showPuzzleAddress(fragment: string): void {
