@@ -1,5 +1,5 @@
 /** Where the reader is in one figure: which run, and at what time. The view calls `advance` while it plays. */
-import { batch, computed, signal } from '@preact/signals';
+import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Instance } from '../engine/core/core';
 import { stepsOf, variantsOf, type Figure } from './figures/figure';
 import { takeOf, type Take } from './figures/take';
@@ -24,15 +24,21 @@ const isDeletion = (sentence: Sentence): boolean =>
 export class Player {
   readonly figure: Figure;
   readonly text: FigureText;
-  readonly variant;
-  readonly time = signal(0);
+  readonly #variant = signal<Variant>('on');
+  readonly #time = signal(0);
   /** The stop or prediction that it plays toward; null while it stands still. */
-  readonly target = signal<number | null>(null);
+  readonly #target = signal<number | null>(null);
   /** It waits at the prediction. Dragging the slider past that moment asks nothing. */
-  readonly isAsking = signal(false);
+  readonly #isAsking = signal(false);
   /** The position of the reader's choice, while it waits. */
-  readonly guess = signal<number | null>(null);
+  readonly #guess = signal<number | null>(null);
   readonly #takes = signal<Partial<Record<Variant, Take>>>({});
+
+  readonly variant: ReadonlySignal<Variant> = this.#variant;
+  readonly time: ReadonlySignal<number> = this.#time;
+  readonly target: ReadonlySignal<number | null> = this.#target;
+  readonly isAsking: ReadonlySignal<boolean> = this.#isAsking;
+  readonly guess: ReadonlySignal<number | null> = this.#guess;
 
   /** Undefined until `record` was called. */
   readonly take = computed(() => this.#takes.value[this.variant.value]);
@@ -66,7 +72,7 @@ export class Player {
   constructor(figure: Figure, text: FigureText) {
     this.figure = figure;
     this.text = text;
-    this.variant = signal<Variant>(variantsOf(figure)[0]!);
+    this.#variant.value = variantsOf(figure)[0]!;
   }
 
   /** Runs the figure, with its rule off and on. */
@@ -105,7 +111,7 @@ export class Player {
     const stop = stops[this.done.value + 1]!;
     batch(() => {
       this.seek(this.time.value);
-      this.target.value = pause > this.time.value ? Math.min(pause, stop) : stop;
+      this.#target.value = pause > this.time.value ? Math.min(pause, stop) : stop;
     });
   }
 
@@ -113,12 +119,12 @@ export class Player {
     this.#reached = Math.max(this.#reached, time);
     batch(() => {
       this.seek(time);
-      this.isAsking.value = time === this.take.value?.pause;
+      this.#isAsking.value = time === this.take.value?.pause;
     });
   }
 
   predict(choice: number): void {
-    this.guess.value = choice;
+    this.#guess.value = choice;
   }
 
   /** Goes one event forward or back without playing: to a sentence, the prediction or a stop. */
@@ -153,7 +159,7 @@ export class Player {
 
     batch(() => {
       this.#seenInOtherRun.value = new Set(seen.map((sentence) => keyOf(take!, sentence)));
-      this.variant.value = variant;
+      this.#variant.value = variant;
       this.goToStop(stop);
     });
   }
@@ -176,15 +182,15 @@ export class Player {
   seek(time: number): void {
     this.#heldFor = 0;
     batch(() => {
-      this.target.value = null;
-      this.time.value = time;
-      this.isAsking.value = false;
-      this.guess.value = null;
+      this.#target.value = null;
+      this.#time.value = time;
+      this.#isAsking.value = false;
+      this.#guess.value = null;
     });
   }
 
   pause(): void {
-    this.target.value = null;
+    this.#target.value = null;
   }
 
   advance(seconds: number): void {
@@ -211,7 +217,7 @@ export class Player {
   }
 
   #moveTo(time: number, target: number): void {
-    if (time < target) this.time.value = time;
+    if (time < target) this.#time.value = time;
     else this.#arrive(target);
   }
 

@@ -97,7 +97,7 @@ function Page() {
   const off = rules.filter(({ on }) => !on).map(({ name }) => name);
   const choose = async (names: string): Promise<void> => {
     panel.cancel();
-    panel.found.value = null;
+    panel.openReport(null);
     // What the scenario says about itself was true of other rules.
     const words = {
       title: names ? 'A rule is off' : 'All rules are on',

@@ -1,5 +1,5 @@
 /** What both searches have on the page: progress, the report that was found, and the reports that are saved as tests. */
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
@@ -54,26 +54,54 @@ interface Subject<Worker extends Closable, Found> {
 /** What became of a saved test, and the report of how it fails now. */
 type Result<Found> = Recheck & { found: Found | null };
 
+/** What became of each test when it last ran, and on which version. */
+interface Results<Found> {
+  version: unknown;
+  of: Map<Found, Result<Found>>;
+}
+
+interface Progress {
+  text: string;
+  share?: number;
+}
+
+/** What the last search left out, and on which version. */
+interface Notes {
+  version: unknown;
+  texts: string[];
+  rulesOff: number;
+}
+
+interface Outcome {
+  text: string;
+  /** Null if it is neither good nor bad news. */
+  good: boolean | null;
+  version: unknown;
+  place?: SourceLocation | undefined;
+}
+
 const MAX_WORKERS = 16;
 
 export class SearchPanel<Worker extends Closable, Found extends Report> {
   readonly subject: Subject<Worker, Found>;
-  readonly progress = signal<{ text: string; share?: number } | null>(null);
+  readonly #progress = signal<Progress | null>(null);
   /** How long the job has run, in whole seconds. It shows life while one schedule takes long. */
-  readonly seconds = signal(0);
-  /** What the last search left out, and on which version. */
-  readonly notes = signal<{ version: unknown; texts: string[]; rulesOff: number } | null>(null);
-  readonly outcome = signal<{
-    text: string;
-    /** Null if it is neither good nor bad news. */
-    good: boolean | null;
-    version: unknown;
-    place?: SourceLocation | undefined;
-  } | null>(null);
-  readonly found = signal<Found | null>(null);
-  readonly tests = signal<Found[]>([]);
-  /** What became of each test when it last ran, and on which version. */
-  readonly results = signal<{ version: unknown; of: Map<Found, Result<Found>> } | null>(null);
+  readonly #seconds = signal(0);
+  readonly #notes = signal<Notes | null>(null);
+  readonly #outcome = signal<Outcome | null>(null);
+  /** The report that is open. */
+  readonly #found = signal<Found | null>(null);
+  readonly #tests = signal<Found[]>([]);
+  readonly #results = signal<Results<Found> | null>(null);
+
+  readonly progress: ReadonlySignal<Progress | null> = this.#progress;
+  readonly seconds: ReadonlySignal<number> = this.#seconds;
+  readonly notes: ReadonlySignal<Notes | null> = this.#notes;
+  readonly outcome: ReadonlySignal<Outcome | null> = this.#outcome;
+  readonly found: ReadonlySignal<Found | null> = this.#found;
+  readonly tests: ReadonlySignal<Found[]> = this.#tests;
+  readonly results: ReadonlySignal<Results<Found> | null> = this.#results;
+
   #pool: Pool<Worker> | undefined;
   /** How far the running search is, and on which version. */
   #reached: { tried: number; seeds: number; version: unknown } | undefined;
@@ -81,8 +109,8 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
 
   constructor(subject: Subject<Worker, Found>) {
     this.subject = subject;
-    this.tests.value = this.#stored();
-    onAnotherStudent(() => (this.tests.value = this.#stored()));
+    this.#tests.value = this.#stored();
+    onAnotherStudent(() => (this.#tests.value = this.#stored()));
   }
 
   get #key(): StoredKey {
@@ -106,7 +134,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
   }
 
   saveTests(tests: Found[]): void {
-    this.tests.value = tests;
+    this.#tests.value = tests;
     writeStorage(this.#key, JSON.stringify(tests));
   }
 
@@ -115,7 +143,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     const reached = this.#reached;
     this.#end();
     if (reached)
-      this.outcome.value = {
+      this.#outcome.value = {
         text: stoppedAfter(reached.tried, reached.seeds),
         good: null,
         version: reached.version,
@@ -126,7 +154,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     this.#reached = undefined;
     this.#pool?.close();
     this.#pool = undefined;
-    this.progress.value = null;
+    this.#progress.value = null;
   }
 
   /** Does a job with a worker for each core. Undefined if it failed or was cancelled. */
@@ -134,12 +162,12 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     this.#end();
     const mine = (this.#pool = new Pool(() => this.subject.spawn(), MAX_WORKERS));
     const resume = pauseFor();
-    this.outcome.value = this.notes.value = null;
-    this.progress.value = { text: 'Starting' };
-    this.seconds.value = 0;
+    this.#outcome.value = this.#notes.value = null;
+    this.#progress.value = { text: 'Starting' };
+    this.#seconds.value = 0;
     const began = performance.now();
     const ticker = setInterval(() => {
-      if (this.#pool === mine) this.seconds.value = Math.round((performance.now() - began) / 1000);
+      if (this.#pool === mine) this.#seconds.value = Math.round((performance.now() - began) / 1000);
     }, 1000);
     try {
       const result = await job(mine);
@@ -155,7 +183,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
   }
 
   say(text: string, good: boolean, version = this.subject.version()): void {
-    this.outcome.value = { text, good, version };
+    this.#outcome.value = { text, good, version };
   }
 
   /** Null only if every schedule ran to its end and passed. `open` puts what was found on the stage. */
@@ -169,14 +197,14 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     open = (found: Found): Promise<unknown> => this.show(found),
   ): Promise<Found | null | undefined> {
     const version = this.subject.version();
-    this.found.value = null;
+    this.#found.value = null;
     const result = await this.#work((pool) => {
       const isCurrent = (): boolean => this.#pool === pool;
       const reached = (this.#reached = { tried: 0, seeds, version });
       const onProgress: OnProgress = (now) => {
         if ('tried' in now) reached.tried = now.tried;
         if (!isCurrent() || ('tried' in now && now.tried % Math.ceil(seeds / 200) !== 0)) return;
-        this.progress.value =
+        this.#progress.value =
           'tried' in now
             ? { text: `${count(now.tried)} of ${plural(seeds, 'schedule')}`, share: now.tried / seeds }
             : { ...this.progress.peek(), text: 'Found a bug. Shrinking it' };
@@ -185,18 +213,23 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     });
     if (result === undefined) return undefined;
     const { found, notes, isComplete, obstacle, rulesOff = [] } = result;
-    this.notes.value = { version, texts: notes, rulesOff: rulesOff.length };
+    this.#notes.value = { version, texts: notes, rulesOff: rulesOff.length };
     if (found) await open(found);
     else if (obstacle) {
       const text = `${headingOf(result.result)}: ${obstacle.text}`;
-      this.outcome.value = { text, good: false, version, place: obstacle.place };
+      this.#outcome.value = { text, good: false, version, place: obstacle.place };
     } else this.say(`Nothing broke in ${plural(seeds, 'schedule')}.`, true, version);
     return found ?? (isComplete ? null : undefined);
   }
 
+  /** Opens a report, or closes it for null. The run on the stage stays. */
+  openReport(found: Found | null): void {
+    this.#found.value = found;
+  }
+
   /** The stage opens one run at a time. */
   async show(found: Found): Promise<void> {
-    this.found.value = found;
+    this.#found.value = found;
     const opened = this.#opening.then(() =>
       this.found.peek() === found ? this.subject.show(found) : undefined,
     );
@@ -212,7 +245,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
 
   async runTests(): Promise<void> {
     await this.#work((pool) => {
-      this.progress.value = { text: 'Running the tests' };
+      this.#progress.value = { text: 'Running the tests' };
       return this.checkTests(pool, () => this.#pool === pool);
     });
   }
@@ -226,7 +259,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
       );
       if (!isCurrent()) return;
       of.set(test, { ...recheck, found });
-      this.results.value = { version, of };
+      this.#results.value = { version, of };
     }
   }
 }
