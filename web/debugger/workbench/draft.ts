@@ -1,52 +1,61 @@
 /**
- * The workbench's state in this browser tab: which program is open, and which pane, file and line the user sees.
+ * Opens and edits the workbench's program in this browser tab.
  *
  * A program is source files (its code) with settings such as the test and the seed. A `Work` is one stored program with
  * its id and its owner; `storage/works.ts` holds them all. The draft is the program of the open work.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { SourceLocation } from '../../src/engine/playback/events';
 import type { Program } from '../../src/files/program';
 import { UNPLAYED, type SharedProgram } from '../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../src/state/browser/storage';
+import { readOnly } from '../../src/state/read-only';
 import { download, fileName } from '../../src/ui/download';
 import type { Work } from './storage/work';
-import { add, backUp, edit, load, openWork, refusal, sync, works, worksOnStep } from './storage/works';
+import {
+  add,
+  backUp,
+  edit,
+  load,
+  openWork,
+  refusal,
+  switchWork,
+  sync,
+  works,
+  worksOnStep,
+} from './storage/works';
 import { isAvailable } from './storage/owned';
+import { loadInEditor, shown, showTab, tab } from './panes';
 
 export { isSameCode } from './storage/work';
 
 /** The id of the open work: in `sessionStorage` for this tab's reload, and in `localStorage` for a new tab. */
 const OPEN = 'raft-playground.open-program';
 
+interface RivalVersions {
+  here: Work;
+  ofFile: Work;
+}
+
 /** Null until `loaded` resolves, and while no program is open. */
 export const draft = computed(() => openWork.value?.program.value ?? null);
 
-export type Tab = 'Code' | 'Progress' | 'Variables' | 'Tests' | 'Bugs' | 'Diff' | 'Overview';
-export const tab = signal<Tab>('Code');
-
-/** What the overview shows: the steps, or the ways to bring a program. Null until the user has chosen. */
-export type Path = 'learn' | 'own';
-export const path = signal<Path | null>(null);
-
-/** Whether the user has chosen Go under "Bring your own". Go has no steps and no starters. */
-export const bringsGo = signal(false);
-
-/** The file in the editor, and a line to go to. */
-export const shown = signal<{ file: string; line?: number }>({ file: '' });
-
-export const cursorLine = signal(1);
-
 // Another browser tab may have edited the draft and removed the file that the editor shows.
 draft.subscribe((now) => {
-  if (now && !(shown.peek().file in now.files)) shown.value = { file: now.main };
+  if (now && !(shown.peek().file in now.files)) loadInEditor({ file: now.main });
 });
 
-/** Counts requests to open the editor's search. The editor loads later. */
-export const findsAsked = signal(0);
+const state = {
+  /** Whether `loaded` has resolved. */
+  isLoaded: signal(false),
+  /** A call that will open another program. It waits here while the user decides what to do with a draft that is at risk. */
+  postponed: signal<(() => void) | null>(null),
+  /** A step's code in this browser and in an opened file. Set until the student has chosen one. */
+  rivalVersions: signal<RivalVersions | null>(null),
+  /** Counts how often the user has switched to a different program. Opening a new version does not count. */
+  programsOpened: signal(0),
+};
 
-/** Whether `loaded` has resolved. */
-export const isLoaded = signal(false);
+export const { isLoaded, postponed, rivalVersions, programsOpened } = readOnly(state);
 
 /** `work` if the current student may open it. Otherwise that student's own work on the same step, if any. */
 export function availableFor(work: Work): Work | null {
@@ -66,8 +75,8 @@ export const loaded: Promise<void> = load().then((openInOldRelease) => {
     withId(readStorage(OPEN)) ??
     readable[0] ??
     null;
-  openWork.value = lastUsed && availableFor(lastUsed);
-  isLoaded.value = true;
+  switchWork(lastUsed && availableFor(lastUsed));
+  state.isLoaded.value = true;
 
   // If two tabs edit the same work, the later one's copy gets a new id. An id is not a signal, but `works` changes
   // along with it, so the id is looked up there.
@@ -87,14 +96,6 @@ addEventListener('beforeunload', (event) => {
   if (!backUp() || atRisk.peek().length > 0) event.preventDefault();
 });
 
-/** Counts the requests to put the focus into the editor. */
-export const focusAsked = signal(0);
-
-export function showLine(place: SourceLocation): void {
-  shown.value = { ...place };
-  tab.value = 'Code';
-}
-
 /** Edits the draft and stores it. */
 export function change(parts: Partial<SharedProgram>): void {
   const [work, program] = [openWork.peek(), draft.peek()];
@@ -106,16 +107,10 @@ export const atRisk = computed(() =>
   refusal.value === null ? [] : works.value.filter((work) => work.isOnlyCopy.value),
 );
 
-/** A call that will open another program. It waits here while the user decides what to do with a draft that is at risk. */
-export const postponed = signal<(() => void) | null>(null);
-
-/** A step's code in this browser and in an opened file. Set until the student has chosen one. */
-export const rivalVersions = signal<{ here: Work; ofFile: Work } | null>(null);
-
 export function saveAsFile(work: Work): void {
   const name = fileName(work.program.peek()?.main.replace(/\.\w+$/, '') ?? '', 'replica');
   download(`${name}.program.json`, 'application/json', work.record.file);
-  work.isOnlyCopy.value = false;
+  work.markSavedAsFile();
 }
 
 /**
@@ -126,20 +121,36 @@ export async function whenStored(open: () => void): Promise<void> {
   await loaded;
   await sync();
   const mustAsk = atRisk.peek().some((work) => work === openWork.peek());
-  postponed.value = mustAsk ? open : null;
+  state.postponed.value = mustAsk ? open : null;
   if (!mustAsk) open();
 }
 
-/** Counts how often the user has switched to a different program. Opening a new version does not count. */
-export const programsOpened = signal(0);
+/** Makes the call that was postponed, because the user has saved her work or gives it up. */
+export function openPostponed(): void {
+  const open = postponed.peek();
+  cancelPostponed();
+  open?.();
+}
+
+export function cancelPostponed(): void {
+  state.postponed.value = null;
+}
+
+export function askWhichVersion(rivals: RivalVersions): void {
+  state.rivalVersions.value = rivals;
+}
+
+export function dropVersionQuestion(): void {
+  state.rivalVersions.value = null;
+}
 
 /** Opens a stored work. `isNewVersion`: it is the open program again, after the user has edited it outside the page. */
 export function reopen(work: Work, isNewVersion = false): void {
   batch(() => {
-    if (work !== openWork.peek() && !isNewVersion) programsOpened.value += 1;
-    openWork.value = work;
-    shown.value = { file: work.program.peek()!.main };
-    if (!isNewVersion || !['Bugs', 'Progress'].includes(tab.peek())) tab.value = 'Code';
+    if (work !== openWork.peek() && !isNewVersion) state.programsOpened.value += 1;
+    switchWork(work);
+    loadInEditor({ file: work.program.peek()!.main });
+    if (!isNewVersion || !['Bugs', 'Progress'].includes(tab.peek())) showTab('Code');
   });
 }
 

@@ -22,18 +22,16 @@ import { storeCodingLanguage } from '../../src/state/learner/coding-language';
 import type { WorkRecord } from '../../src/state/learner/program-records';
 import { rememberStep } from '../../src/state/learner/step-titles';
 import {
+  askWhichVersion,
   availableFor,
-  bringsGo,
   change,
   draft,
+  dropVersionQuestion,
   isSameCode,
   loaded,
-  path,
   postponed,
   reopen,
   replace,
-  rivalVersions,
-  tab,
   whenStored,
 } from './draft';
 import { emptyStage, refillUnless } from './empty-stage';
@@ -46,6 +44,7 @@ import {
   flush,
   openWork,
   remove,
+  switchWork,
   sync,
   workOnStep,
   works,
@@ -53,6 +52,7 @@ import {
 } from './storage/works';
 import { studentOf, type Owner } from '../../src/lessons/answers/owner';
 import { isAvailable, ownerOfStep } from './storage/owned';
+import { chooseGo, choosePath, showOverview, showTab, tab } from './panes';
 
 const BENCH = {
   name: 'Your program',
@@ -85,7 +85,7 @@ effect(() => {
     forgetRun();
     const own = availableFor(work);
     if (own) reopen(own);
-    else openWork.value = null;
+    else switchWork(null);
   });
 });
 
@@ -94,8 +94,7 @@ export function openProgram(): void {
 }
 
 export function openSteps(): void {
-  path.value = 'learn';
-  tab.value = 'Overview';
+  showOverview('learn');
   openProgram();
 }
 
@@ -103,8 +102,8 @@ export function openSteps(): void {
 export async function openOwn(): Promise<void> {
   await loaded;
   const program = draft.peek();
-  path.value = 'own';
-  tab.value = program !== null && program.step === undefined ? 'Bugs' : 'Overview';
+  choosePath('own');
+  showTab(program !== null && program.step === undefined ? 'Bugs' : 'Overview');
   openProgram();
 }
 
@@ -122,9 +121,8 @@ export function openServed(secret: string): void {
 followAgain();
 
 export function explainGo(): void {
-  bringsGo.value = true;
-  path.value = 'own';
-  tab.value = 'Overview';
+  chooseGo(true);
+  showOverview('own');
   openProgram();
   notify('The page cannot compile Go. One command on your machine builds your Raft and opens it here.');
 }
@@ -180,7 +178,8 @@ function takeAsCodeOfStep(program: SharedProgram): void {
   }
 
   show(program);
-  rivalVersions.value = differs ? { here, ofFile: openWork.peek()! } : null;
+  if (differs) askWhichVersion({ here, ofFile: openWork.peek()! });
+  else dropVersionQuestion();
 }
 
 export const openProgramLink = async (fragment: string): Promise<boolean> =>
@@ -219,8 +218,8 @@ async function switchTo(open: () => void): Promise<void> {
 function show(program: SharedProgram): void {
   forgetRun();
   replace(program);
-  if (program.test?.fault !== undefined) tab.value = 'Bugs';
-  else if (program.test?.report !== undefined) tab.value = 'Progress';
+  if (program.test?.fault !== undefined) showTab('Bugs');
+  else if (program.test?.report !== undefined) showTab('Progress');
   openProgram();
 }
 

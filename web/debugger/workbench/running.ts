@@ -17,8 +17,10 @@ import { notify } from '../../src/state/browser/notices';
 import { showPlayback } from '../../src/state/run/playback';
 import { actions, ask, changes, frame, pause, playback } from '../../src/state/run/run';
 import { watched } from '../../src/state/run/selection';
-import { change, draft, isSameCode, shown, showLine, tab } from './draft';
+import { readOnly } from '../../src/state/read-only';
+import { change, draft, isSameCode } from './draft';
 import { emptyStage } from './empty-stage';
+import { loadInEditor, showLine, tab } from './panes';
 
 const ACTIONS: Source['can'] = [
   ...(['request', 'crash', 'restart', 'isolate', 'partition', 'cut', 'heal'] as const),
@@ -50,16 +52,24 @@ export const isOutdated = computed(
   () => onStage.value !== null && draft.value !== null && !isSameCode(onStage.value.program, draft.value),
 );
 
-/** The version of this work that ran before the last edit, with its run. */
-export const previous = signal<{ program: SharedProgram; playbackIndex: PlaybackIndex } | null>(null);
+const state = {
+  /** The version of this work that ran before the last edit, with its run. */
+  previous: signal<{ program: SharedProgram; playbackIndex: PlaybackIndex } | null>(null),
+  starting: signal(false),
+  /** The share of a replay that is done. */
+  replaying: signal<number | null>(null),
+  /** Why the program cannot run. */
+  trouble: signal<string | null>(null),
+  finding: signal<ShownFinding | null>(null),
+  verdict: signal<Verdict | null>(null),
+};
 
-export const starting = signal(false);
-/** The share of a replay that is done. */
-export const replaying = signal<number | null>(null);
-/** Why the program cannot run. */
-export const trouble = signal<string | null>(null);
-export const finding = signal<ShownFinding | null>(null);
-export const verdict = signal<Verdict | null>(null);
+export const { previous, starting, replaying, trouble, finding, verdict } = readOnly(state);
+
+/** Says why the program cannot run. Null removes that message. */
+export function showTrouble(why: string | null): void {
+  state.trouble.value = why;
+}
 
 // Another branch has its own finding, and no verdict until it is run to its end.
 let branch = 0;
@@ -67,9 +77,9 @@ frame.subscribe((now) => {
   const hasMoved = now?.branch !== branch && onStage.peek() !== null;
   branch = now?.branch ?? 0;
   if (!hasMoved) return;
-  finding.value =
+  state.finding.value =
     onStage.peek()!.player.playbackIndex.events.find((event) => event.type === 'violation') ?? null;
-  verdict.value = null;
+  state.verdict.value = null;
 });
 
 let sandbox: Sandbox | undefined;
@@ -96,7 +106,7 @@ export function leaveStage(): void {
   const stage = onStage.peek();
   if (stage)
     void emptyStage(draft.peek()?.main ?? stage.program.main, () => playback.peek() === stage.player);
-  finding.value = verdict.value = trouble.value = null;
+  state.finding.value = state.verdict.value = state.trouble.value = null;
 }
 
 /** Forgets the runs of this work, and their sandbox, so that one program cannot tamper with the next. */
@@ -104,7 +114,7 @@ export function forgetRun(): void {
   leaveStage();
   runs += 1;
   sandbox?.close();
-  last.value = previous.value = null;
+  last.value = state.previous.value = null;
 }
 
 /** After an edit this returns to the same moment. Without one it starts over. */
@@ -166,9 +176,9 @@ export function openSeed(
 async function start(program: SharedProgram, known: ShownFinding | null): Promise<void> {
   if (starting.peek()) return;
   pause();
-  starting.value = true;
-  finding.value = known;
-  trouble.value = verdict.value = null;
+  state.starting.value = true;
+  state.finding.value = known;
+  state.trouble.value = state.verdict.value = null;
   const before = last.peek();
   if (!sandbox?.isOpen) sandbox = new Sandbox();
   const mine = ++runs;
@@ -195,14 +205,14 @@ async function start(program: SharedProgram, known: ShownFinding | null): Promis
     );
     last.value = { program, player };
     if (before && !isSameCode(before.program, program))
-      previous.value = { program: before.program, playbackIndex: before.player.playbackIndex };
+      state.previous.value = { program: before.program, playbackIndex: before.player.playbackIndex };
     change({ now: 0, actions: scriptOf(program) });
   } catch (failure) {
     // Opening other work closes the sandbox.
-    if (mine === runs) trouble.value = (failure as Error).message;
+    if (mine === runs) state.trouble.value = (failure as Error).message;
     return;
   } finally {
-    starting.value = false;
+    state.starting.value = false;
   }
   if (program.now > 0) await goTo(program.now);
 }
@@ -224,19 +234,20 @@ function sourceOf(runner: Sandbox, program: SharedProgram, run: number): Source 
       ({ now } = progress);
       const found = progress.events.find((event) => event.type === 'violation');
       if (found && finding.peek() === null && !isOld()) {
-        finding.value = found;
+        state.finding.value = found;
         // The list of bugs stays in view.
-        if (found.place && tab.peek() === 'Bugs') shown.value = { ...found.place };
+        if (found.place && tab.peek() === 'Bugs') loadInEditor(found.place);
         else if (found.place) showLine(found.place);
       }
       if (progress.over && program.test && protocolOf(program).hasTests && !isOld()) {
-        verdict.value = await runner.verdict();
-        finding.value ??= verdict.value.fault;
+        const judged = await runner.verdict();
+        state.verdict.value = judged;
+        state.finding.value ??= judged.fault;
       }
       return progress;
     },
     act: async (action) => (isOld() ? { place: 'program', message: 'press Run first' } : runner.act(action)),
-    replaying: (share) => (replaying.value = share),
+    replaying: (share) => (state.replaying.value = share),
   };
 }
 

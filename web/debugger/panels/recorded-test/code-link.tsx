@@ -3,15 +3,14 @@ import { batch } from '@preact/signals';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { placeName } from '../../../src/ui/format';
 import { closePanel, room, shown } from '../../../src/panels/view';
-import { shownLine, shownTest, tab } from './shown';
+import { showCode, shownTest } from './shown';
 
 function showLine(place: SourceLocation): void {
   batch(() => {
     // On a smaller page, a panel hides the code.
     if (room.peek() !== 'wide') for (const panel of shown.peek()) closePanel(panel);
     shownTest.peek()?.openPanel();
-    shownLine.value = place;
-    tab.value = 'Code';
+    showCode(place);
   });
 }
 

@@ -7,7 +7,7 @@ import { showPlayback } from '../../../src/state/run/playback';
 import { playback } from '../../../src/state/run/run';
 import { recordedCode } from '../../../src/panels/inspector/recorded-code';
 import { CodeLink } from './code-link';
-import { shownTest, type ShownTest } from './shown';
+import { shownTest, showTest, type ShownTest } from './shown';
 
 /** Without a report, the diagram shows this much before the moment, in µs. */
 const SPAN = 1_000_000;
@@ -25,7 +25,7 @@ export async function showGroup(
   const isOnStage = before?.test === test.test && before.group === group && before.player === playback.peek();
   if (!isOnStage) {
     const player = await showPlayback(test.playbacks[group]!, { presentation: PRESENTATION });
-    shownTest.value = { ...test, group, player };
+    showTest({ ...test, group, player });
     recordedCode.value = { player, Link: CodeLink };
 
     const hasBug = report?.report.events.some(({ kind }) => kind === 'bug') === true;

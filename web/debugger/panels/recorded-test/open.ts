@@ -6,7 +6,7 @@ import { notify } from '../../../src/state/browser/notices';
 import { room, showBottomPanel, workbench } from '../../../src/panels/view';
 import { showGroup } from './groups';
 import { TestPanel } from './panel';
-import { shownLine, tab } from './shown';
+import { showReport } from './shown';
 
 const BENCH = { name: 'Your test', isDebug: true, Panel: TestPanel };
 
@@ -25,8 +25,7 @@ export async function openRecordedTest(file: Playback): Promise<boolean> {
   const at = first?.at ?? (message === undefined ? 0 : end);
   await showGroup({ ...read, openPanel }, firstGroup, at, first);
   batch(() => {
-    tab.value = 'Report';
-    shownLine.value = reports[0]?.report.excerpts[0]?.place ?? null;
+    showReport(reports[0]?.report.excerpts[0]?.place ?? null);
     openPanel();
     if (room.peek() !== 'phone') showBottomPanel('diagram');
   });

@@ -20,7 +20,7 @@ import benchCss from '../../../src/panels/page/workbench.css?inline';
 import { CodeLink } from './code-link';
 import { showGroup } from './groups';
 import css from './panel.css?inline';
-import { shownLine, shownTest, tab, type ShownTest } from './shown';
+import { showCode, shownLine, shownTest, showTab, tab, type ShownTest } from './shown';
 
 addStyles(benchCss);
 addStyles(css);
@@ -40,7 +40,7 @@ export function TestPanel() {
       </header>
       <div class="recorded-bar">
         {(['Report', 'Code'] as const).map((one) => (
-          <button key={one} class="quiet" aria-pressed={tab.value === one} onClick={() => (tab.value = one)}>
+          <button key={one} class="quiet" aria-pressed={tab.value === one} onClick={() => showTab(one)}>
             {one}
           </button>
         ))}
@@ -171,7 +171,7 @@ function Code({ files }: { files: Record<string, string> }) {
       <select
         aria-label="File"
         value={name}
-        onChange={({ currentTarget }) => (shownLine.value = { file: currentTarget.value, line: 0 })}
+        onChange={({ currentTarget }) => showCode({ file: currentTarget.value, line: 0 })}
       >
         {names.map((one) => (
           <option key={one}>{one}</option>

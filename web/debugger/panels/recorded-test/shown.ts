@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { SourceLocation, Playback } from '../../../src/engine/playback/events';
 import type { Player } from '../../../src/engine/playback/player';
+import { readOnly } from '../../../src/state/read-only';
 import type { RecordedTest } from '../../formats/recorded-test';
 
 export interface ShownTest {
@@ -15,8 +16,31 @@ export interface ShownTest {
   openPanel(): void;
 }
 
-export const shownTest = signal<ShownTest | null>(null);
+type Tab = 'Report' | 'Code';
 
-export const tab = signal<'Report' | 'Code'>('Report');
+const state = {
+  shownTest: signal<ShownTest | null>(null),
+  tab: signal<Tab>('Report'),
+  shownLine: signal<SourceLocation | null>(null),
+};
 
-export const shownLine = signal<SourceLocation | null>(null);
+export const { shownTest, tab, shownLine } = readOnly(state);
+
+export function showTest(test: ShownTest): void {
+  state.shownTest.value = test;
+}
+
+export function showTab(chosen: Tab): void {
+  state.tab.value = chosen;
+}
+
+/** `place` is where the code opens, if the user turns to it. */
+export function showReport(place: SourceLocation | null): void {
+  state.tab.value = 'Report';
+  state.shownLine.value = place;
+}
+
+export function showCode(place: SourceLocation): void {
+  state.shownLine.value = place;
+  state.tab.value = 'Code';
+}

@@ -166,7 +166,7 @@ async function work(page: Page, below: (limit: number) => number): Promise<void>
         isRight ? STOPPING_RUN : { ...STOPPING_RUN, actions: STOPPING_RUN.actions.slice(0, 1) },
       );
       await tab.add();
-      tab.exercise.value = null;
+      tab.leaveExercise();
     },
   ];
   await pick(moves)();

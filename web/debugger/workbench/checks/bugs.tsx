@@ -10,11 +10,12 @@ import { Badge } from '../../../src/search/badge';
 import { goTo } from '../../../src/state/run/moment';
 import { plural } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
-import { draft, tab } from '../draft';
+import { draft } from '../draft';
 import { onStage, starting } from '../running';
 import { Clues } from '../walk/clues';
 import { PlaceLink } from '../walk/place';
 import { lookOf } from '../frame/main-action';
+import { showTab, tab } from '../panes';
 import { BugReport } from './bug-report';
 import css from './bugs.css?inline';
 import { areAllFixed, isSameBug, knownBugs, statusOfBug, type KnownBug } from './known-bugs';
@@ -152,7 +153,7 @@ function summaryOf({ found: { fault, harm }, otherPlaces = [] }: KnownBug): stri
 
 function open(found: FoundSchedule): void {
   keepOpenBug();
-  tab.value = 'Bugs';
+  showTab('Bugs');
   void searchPanel.show(found);
 }
 

@@ -13,17 +13,23 @@ import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { bundledTests, loadTests } from '../../../src/state/controls/grader';
 import { pauseFor } from '../../../src/state/run/run';
 import { bundledScenarios } from '../../../src/state/run/scenarios';
+import { readOnly } from '../../../src/state/read-only';
 import { Pool } from '../../../src/workers/pool';
 import { reasonOf } from '../../../src/workers/serve';
-import { draft, programsOpened, tab } from '../draft';
+import { draft, programsOpened } from '../draft';
+import { showTab } from '../panes';
 import { version } from './panel';
 
 /** Each sandbox holds an interpreter of some 100 MB. */
 const MAX_SANDBOXES = 16;
 
-export const checkState = signal<CheckState | null>(null);
-/** Why the last check has no result. */
-export const checkError = signal<string | null>(null);
+const state = {
+  checkState: signal<CheckState | null>(null),
+  /** Why the last check has no result. */
+  checkError: signal<string | null>(null),
+};
+
+export const { checkState, checkError } = readOnly(state);
 
 const sandboxes = signal<Pool<Sandbox> | null>(null);
 const checkedVersion = signal('');
@@ -39,8 +45,8 @@ export function cancelCheck(): void {
 
 programsOpened.subscribe(() => {
   cancelCheck();
-  checkState.value = null;
-  checkError.value = null;
+  state.checkState.value = null;
+  state.checkError.value = null;
   record = recordFor('');
 });
 
@@ -56,7 +62,7 @@ effect(() => {
   const replay = { ...program, now: program.now || problem.at };
   record.failures = [failureIn(replay, stage, problem)];
   checkedVersion.value = program.test?.code ?? '';
-  checkState.value = {
+  state.checkState.value = {
     result: 'broken',
     stages: [stage],
     problem,
@@ -76,9 +82,9 @@ export async function checkDraft(): Promise<void> {
 
   sandboxes.value = pool;
   checkedVersion.value = version.peek();
-  checkState.value = null;
-  checkError.value = null;
-  tab.value = 'Progress';
+  state.checkState.value = null;
+  state.checkError.value = null;
+  showTab('Progress');
 
   // A check that is canceled must not change the record.
   const own = { ...recordFor(version.peek(), record) };
@@ -97,13 +103,13 @@ export async function checkDraft(): Promise<void> {
       annotate: (sandbox, ...args) => sandbox.annotate(...args),
       trial: (sandbox, job) => sandbox.trial(program, job),
     });
-    await runCheck(parts, own, (state) => {
-      if (isCurrent()) checkState.value = state;
+    await runCheck(parts, own, (reached) => {
+      if (isCurrent()) state.checkState.value = reached;
     });
 
     if (isCurrent()) record = own;
   } catch (failure) {
-    if (isCurrent()) checkError.value = `${headingOf('not tried')}: ${reasonOf(failure)}`;
+    if (isCurrent()) state.checkError.value = `${headingOf('not tried')}: ${reasonOf(failure)}`;
   }
 
   if (isCurrent()) cancelCheck();

@@ -5,6 +5,7 @@ import type { Recheck } from '../../core/pkg/raft_debugger.js';
 import { foundIn, isFoundSchedule, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug } from '../../grading/search-program';
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
+import { readOnly } from '../../../src/state/read-only';
 import { draft } from '../draft';
 import { openWork } from '../storage/works';
 import { codeOf, isOfThisCode, searchPanel, version } from './panel';
@@ -16,7 +17,11 @@ export interface KnownBug extends ProgramBug {
   isNew?: boolean;
 }
 
-export const knownBugs = signal<readonly KnownBug[]>([]);
+const state = {
+  knownBugs: signal<readonly KnownBug[]>([]),
+};
+
+export const { knownBugs } = readOnly(state);
 
 /** "found": the search saw it in this very code. "unchecked": nothing is known about this code. */
 export type BugStatus = Recheck['verdict'] | 'found' | 'unchecked';
@@ -45,8 +50,8 @@ export function setBugs(bugs: readonly KnownBug[]): void {
   const isListedIn = (list: readonly KnownBug[]): boolean => list.some(({ found }) => found === open);
   batch(() => {
     if (open && isListedIn(knownBugs.peek()) && !isListedIn(bugs))
-      searchPanel.found.value = (bugs.find(({ found }) => isSameBug(found, open)) ?? bugs[0])?.found ?? null;
-    knownBugs.value = bugs;
+      searchPanel.openReport((bugs.find(({ found }) => isSameBug(found, open)) ?? bugs[0])?.found ?? null);
+    state.knownBugs.value = bugs;
   });
 }
 
@@ -59,9 +64,9 @@ export function openBugOfDraft(replaces: boolean): void {
     codeOf.set(found, { files: program.files, version: version.peek() });
   const [bugs, brought] = [knownBugs.peek(), { found, later: [], isShrunk: true }];
   const listed = bugs.find((bug) => isSameBug(bug.found, found));
-  if (!listed) knownBugs.value = [...bugs, brought];
-  else if (replaces) knownBugs.value = bugs.map((bug) => (bug === listed ? brought : bug));
-  searchPanel.found.value = listed && !replaces ? listed.found : found;
+  if (!listed) state.knownBugs.value = [...bugs, brought];
+  else if (replaces) state.knownBugs.value = bugs.map((bug) => (bug === listed ? brought : bug));
+  searchPanel.openReport(listed && !replaces ? listed.found : found);
   void refuseIfDamaged(found, program.files);
 }
 
@@ -99,8 +104,8 @@ export function loadBugs(): void {
     if (bug.foundIn === version.peek())
       codeOf.set(bug.found, { files: draft.peek()!.files, version: bug.foundIn });
   batch(() => {
-    knownBugs.value = bugs;
-    searchPanel.found.value = bugs[0]?.found ?? null;
+    state.knownBugs.value = bugs;
+    searchPanel.openReport(bugs[0]?.found ?? null);
     openBugOfDraft(false);
   });
 }
@@ -108,8 +113,8 @@ export function loadBugs(): void {
 export function forgetBugs(): void {
   if (stored()?.work === openWork.peek()?.id) writeStorage(STORAGE_KEY, null);
   batch(() => {
-    knownBugs.value = [];
-    searchPanel.found.value = null;
+    state.knownBugs.value = [];
+    searchPanel.openReport(null);
   });
 }
 

@@ -7,9 +7,10 @@ import type { SharedProgram } from '../../../src/share/shared-program';
 import { goTo } from '../../../src/state/run/moment';
 import { actions as actionsOnStage } from '../../../src/state/run/run';
 import { Icon } from '../../../src/ui/icons';
-import { isSameCode, tab } from '../draft';
+import { isSameCode } from '../draft';
 import { isSameRun, onStage, openSchedule } from '../running';
 import { PlaceLink } from '../walk/place';
+import { showTab } from '../panes';
 import { checkError, checkState, isCheckOutdated, isCheckRunning } from './checking';
 import { openBugOfDraft } from './known-bugs';
 import { Problem } from './problem';
@@ -131,6 +132,6 @@ async function watch(
   // A bug of the search has a full report.
   if (test?.fault !== undefined) {
     openBugOfDraft(true);
-    tab.value = 'Bugs';
+    showTab('Bugs');
   }
 }

@@ -7,8 +7,10 @@ import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { workbench } from '../../../src/panels/view';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { Pool } from '../../../src/workers/pool';
-import { draft, programsOpened, tab } from '../draft';
+import { readOnly } from '../../../src/state/read-only';
+import { draft, programsOpened } from '../draft';
 import { onStage } from '../running';
+import { tab } from '../panes';
 import {
   isSameBug,
   knownBugs,
@@ -26,11 +28,14 @@ const TYPING_PAUSE = 1000;
 /** The checks run while the person types, and each sandbox for Python takes seconds to start. */
 const MAX_WORKERS = 4;
 
-/** True from an edit until its check has ended. */
-export const isChecking = signal(false);
+const state = {
+  /** True from an edit until its check has ended. */
+  isChecking: signal(false),
+  /** Why a version of the code could not be checked. */
+  obstacle: signal<(Pick<ObstacleReport, 'text' | 'place'> & { version: string }) | null>(null),
+};
 
-/** Why a version of the code could not be checked. */
-export const obstacle = signal<(Pick<ObstacleReport, 'text' | 'place'> & { version: string }) | null>(null);
+export const { isChecking, obstacle } = readOnly(state);
 
 /** Stays open from one check to the next, so that Python does not start again. */
 let pool: Pool<Sandbox> | undefined;
@@ -46,7 +51,7 @@ export function stopChecking(): void {
   clearTimeout(timer);
   if (running) closePool();
   running = undefined;
-  isChecking.value = false;
+  state.isChecking.value = false;
 }
 
 /** A step has a check of its own, and the saved tests are from other programs. */
@@ -56,7 +61,7 @@ function checkAfter(delay: number): void {
   stopChecking();
   // A search that is running calls `checkIfOutdated` at its end.
   if (searchPanel.progress.peek() !== null || (knownBugs.peek().length === 0 && !hasSavedTests())) return;
-  isChecking.value = true;
+  state.isChecking.value = true;
   timer = setTimeout(() => void checkBugs().then(showOpenBug), delay);
 }
 
@@ -79,17 +84,17 @@ export async function checkBugs(): Promise<boolean> {
   const [mine, now] = [(running = {}), version.peek()];
   const isCurrent = (): boolean => running === mine;
   const workers = (pool ??= new Pool(() => new Sandbox(), MAX_WORKERS));
-  isChecking.value = true;
-  obstacle.value = null;
+  state.isChecking.value = true;
+  state.obstacle.value = null;
   try {
     await checkEach(workers, now, isCurrent);
     if (isCurrent() && hasSavedTests()) await searchPanel.checkTests(workers, isCurrent);
   } catch (failure) {
-    if (isCurrent()) obstacle.value = { text: (failure as Error).message, version: now };
+    if (isCurrent()) state.obstacle.value = { text: (failure as Error).message, version: now };
   }
   if (!isCurrent()) return false;
   running = undefined;
-  isChecking.value = false;
+  state.isChecking.value = false;
   return true;
 }
 
@@ -102,7 +107,7 @@ async function checkEach(workers: Pool<Sandbox>, now: string, isCurrent: () => b
     if (!isCurrent()) return;
     if (result.obstacle && (result.result === 'does not compile' || bugs.length === 1)) {
       const text = `${headingOf(result.result)}: ${result.obstacle.text}`;
-      obstacle.value = { ...result.obstacle, text, version: now };
+      state.obstacle.value = { ...result.obstacle, text, version: now };
       break;
     }
     const check = { ...result.recheck!, version: now };

@@ -7,7 +7,16 @@ import { plural } from '../../../src/ui/format';
 import { Select } from '../../../src/ui/select';
 import { draft } from '../draft';
 import { Whole } from '../whole';
-import { chooseFaults, faults, like, likeTest, part, seeds } from './search';
+import {
+  chooseFaults,
+  choosePart,
+  chooseScheduleCount,
+  faults,
+  likeTest,
+  mimicTest,
+  part,
+  seeds,
+} from './search';
 
 /** What the next search will try, for when the options are folded away. */
 export function summaryOfOptions(): string {
@@ -26,19 +35,13 @@ export function SearchOptions() {
   const [{ parts, choosesFaults, likeTests = [] }, test] = [protocolOf(draft.value), likeTest()];
   return (
     <div class="search-options" id="search-options">
-      <Whole
-        label="Schedules"
-        value={seeds.value}
-        min={1}
-        max={100_000}
-        set={(many) => (seeds.value = many)}
-      />
+      <Whole label="Schedules" value={seeds.value} min={1} max={100_000} set={chooseScheduleCount} />
       {likeTests.length > 0 ? (
         <Select
           label="Mimic a test"
           value={test}
           options={[['', 'None: try everything'], ...likeTests.map((name): [string, string] => [name, name])]}
-          set={(name) => (like.value = name)}
+          set={mimicTest}
         />
       ) : null}
       {parts.length > 0 && !test ? (
@@ -46,7 +49,7 @@ export function SearchOptions() {
           label="Parts"
           value={part.value}
           options={[['', 'All implemented parts'], ...parts]}
-          set={(one) => (part.value = one)}
+          set={choosePart}
         />
       ) : null}
       {choosesFaults && !test ? (

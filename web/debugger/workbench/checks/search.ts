@@ -4,6 +4,7 @@ import type { LabPart, RawNodePart } from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { NO_RESTARTS, OFFERED_FAULTS, RESTARTS, type FaultKind } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
+import { readOnly } from '../../../src/state/read-only';
 import {
   DEFAULT_SCHEDULES,
   type ProgramBug,
@@ -11,19 +12,36 @@ import {
   type SearchPlan,
 } from '../../grading/search-program';
 import { protocolOf } from '../../protocols/protocols';
-import { change, draft, tab } from '../draft';
+import { change, draft } from '../draft';
 import { openProgram } from '../open';
 import { leaveStage } from '../running';
+import { showTab, tab } from '../panes';
 import { forgetBugs, setBugs } from './known-bugs';
 import { isOnStage, runSearch, searchPanel, version } from './panel';
 import { checkIfOutdated, stopChecking } from './recheck';
 
-export const seeds = signal(DEFAULT_SCHEDULES);
-export const faults = signal<readonly FaultKind[]>(FAULTS);
-export const part = signal<LabPart | RawNodePart | ''>('');
+const state = {
+  seeds: signal(DEFAULT_SCHEDULES),
+  faults: signal<readonly FaultKind[]>(FAULTS),
+  part: signal<LabPart | RawNodePart | ''>(''),
+};
+
+export const { seeds, faults, part } = readOnly(state);
 
 /** The test that the search keeps to. Each protocol has its own tests, so read it with `likeTest`. */
-export const like = signal('');
+const like = signal('');
+
+export function chooseScheduleCount(count: number): void {
+  state.seeds.value = count;
+}
+
+export function choosePart(chosen: LabPart | RawNodePart | ''): void {
+  state.part.value = chosen;
+}
+
+export function mimicTest(name: string): void {
+  like.value = name;
+}
 
 export const likeTest = (): string =>
   protocolOf(draft.value).likeTests?.includes(like.value) ? like.value : '';
@@ -33,7 +51,7 @@ let hasChosenRestarts = false;
 
 export function chooseFaults(kinds: FaultKind[]): void {
   hasChosenRestarts ||= RESTARTS.some((kind) => kinds.includes(kind) !== faults.peek().includes(kind));
-  faults.value = kinds;
+  state.faults.value = kinds;
 }
 
 /** The top bug so far is open, until the person begins to work with a report. */
@@ -73,7 +91,7 @@ export async function searchDraft(plan: SearchPlan, annotate?: (result: ProgramR
 
 export async function findInProgram(): Promise<void> {
   openProgram();
-  tab.value = 'Bugs';
+  showTab('Bugs');
   const [{ amongOurs, meanings }, protocol, test] = [draft.peek()!, protocolOf(draft.peek()), likeTest()];
   const probes = !hasChosenRestarts;
   const options = { seeds: seeds.peek(), amongOurs, variables: variablesIn(meanings) };
@@ -85,7 +103,7 @@ export async function findInProgram(): Promise<void> {
     ? { ...protocol.plan(options), like: test }
     : protocol.plan({ ...options, faults: kinds, probes, part: part.peek() || undefined });
   const found = await searchDraft({ ...plan, all: true }, (result) => {
-    if (protocol.choosesFaults && !test) faults.value = result.faults;
+    if (protocol.choosesFaults && !test) state.faults.value = result.faults;
     if (result.faults.length < plan.faults.length)
       result.notes.push(`${NO_RESTARTS} Select them under “Search options” to try them anyway.`);
     if (protocol.choosesVariables && result.rulesOff.length > 0 && !amongOurs)

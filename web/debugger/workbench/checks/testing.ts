@@ -9,11 +9,12 @@ import { bundledTests, runsOf, type Cs3700Test } from '../../../src/state/contro
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 import { onAnotherStudent, student } from '../../../src/state/learner/student';
 import { pauseFor } from '../../../src/state/run/run';
+import { readOnly } from '../../../src/state/read-only';
 import { headingOf } from '../../../src/grading/report';
 import { NOTHING, withReport, type Finding, type Tally } from '../../../src/grading/tally';
 import { Pool } from '../../../src/workers/pool';
 import { draft } from '../draft';
-import { setupOf, trouble } from '../running';
+import { setupOf, showTrouble } from '../running';
 
 export interface Result {
   tally: Tally;
@@ -73,7 +74,11 @@ export const findingOf = ({ faults }: Result, { seed, at, reasons }: Finding): S
 export const firstFindingOf = (result: Result | undefined): ShownFinding | undefined =>
   result?.tally.findings[0] && findingOf(result, result.tally.findings[0]);
 
-export const progress = signal<{ done: number; all: number } | null>(null);
+const state = {
+  progress: signal<{ done: number; all: number } | null>(null),
+};
+
+export const { progress } = readOnly(state);
 
 function stored(): Results | null {
   try {
@@ -93,7 +98,7 @@ let sandboxes: Pool<Sandbox> | undefined;
 export function cancel(): void {
   sandboxes?.close();
   sandboxes = undefined;
-  progress.value = null;
+  state.progress.value = null;
 }
 
 export async function runTests(tests: readonly Cs3700Test[], seeds: number): Promise<void> {
@@ -105,11 +110,11 @@ export async function runTests(tests: readonly Cs3700Test[], seeds: number): Pro
   const show = (): void => {
     all.value = { version: 1, code: codeOf(program), byTest: [...byTest], student: student.peek() };
     writeStorage(STORAGE_KEY, JSON.stringify(all.peek()));
-    progress.value = { ...count };
+    state.progress.value = { ...count };
   };
   const mine = (sandboxes = new Pool(() => new Sandbox(), Math.min(MAX_SANDBOXES, count.all)));
   const resume = pauseFor();
-  trouble.value = null;
+  showTrouble(null);
   show();
   try {
     await mine.each(runsOf(tests, seeds), async (sandbox, job) => {
@@ -119,7 +124,7 @@ export async function runTests(tests: readonly Cs3700Test[], seeds: number): Pro
       show();
     });
   } catch (failure) {
-    if (sandboxes === mine) trouble.value = (failure as Error).message;
+    if (sandboxes === mine) showTrouble((failure as Error).message);
   }
   if (sandboxes === mine) cancel();
   resume();

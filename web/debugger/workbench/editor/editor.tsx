@@ -14,12 +14,13 @@ import { languageOf } from '../../../src/files/program';
 import { protocolOf } from '../../protocols/protocols';
 import { editing, editorRoot } from '../../../src/ui/editor';
 import { openDropped } from '../../../src/panels/files/drop-area';
-import { change, draft, findsAsked, focusAsked, shown } from '../draft';
+import { change, draft } from '../draft';
 import { editorTools } from './editor-tools';
 import { lineMarks, marksOfShownFile, setMarks } from './line-marks';
 import { finding, onStage, run } from '../running';
 import { WalkPanel } from '../walk/walk-panel';
 import { walk } from '../walk/walk';
+import { findsAsked, focusAsked, loadInEditor, shown } from '../panes';
 
 export function languageSupport(file: string): Extension {
   // An edit of Go would not reach its build.
@@ -132,7 +133,7 @@ function stateOf(file: string, doc: string): EditorState {
         if (!docChanged) return;
         change({ typed: true, files: { ...draft.peek()!.files, [file]: state.doc.toString() } });
         // After an edit, the number would point at another line.
-        if (shown.peek().line !== undefined) shown.value = { file };
+        if (shown.peek().line !== undefined) loadInEditor({ file });
       }),
     ],
   });

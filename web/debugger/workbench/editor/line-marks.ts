@@ -2,8 +2,8 @@
 import { StateEffect, StateField, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import type { Line } from '../../runtimes/probe';
-import { cursorLine, shown } from '../draft';
 import { findHits, hits, isEdited, moveBy, walk } from '../walk/walk';
+import { moveCursor, shown } from '../panes';
 
 /** The class of each marked line, by its number. */
 type Marks = Map<number, 'cm-ran' | 'cm-current'>;
@@ -78,8 +78,8 @@ export function lineMarks(file: string): Extension {
       { key: 'F8', run: () => move(1), shift: () => move(-1) },
       { key: 'F9', run: (view) => find(view, view.state.selection.main.head) },
     ]),
-    EditorView.updateListener.of(
-      ({ state }) => (cursorLine.value = state.doc.lineAt(state.selection.main.head).number),
+    EditorView.updateListener.of(({ state }) =>
+      moveCursor(state.doc.lineAt(state.selection.main.head).number),
     ),
   ];
 }

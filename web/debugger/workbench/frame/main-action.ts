@@ -1,11 +1,12 @@
 /** Which of the workbench's buttons is the primary one. */
 import { computed } from '@preact/signals';
 import { protocolOf } from '../../protocols/protocols';
-import { draft, postponed, tab } from '../draft';
+import { draft, postponed } from '../draft';
 import { hasPassed } from '../steps/stepping';
 import { areAllFixed, knownBugs } from '../checks/known-bugs';
 import { openWork } from '../storage/works';
 import { passesAll } from '../checks/testing';
+import { tab } from '../panes';
 
 export const mainAction = computed(() => {
   if (postponed.value) return 'save';

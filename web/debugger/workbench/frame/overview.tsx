@@ -13,12 +13,13 @@ import {
 import { Segments } from '../../../src/ui/fields';
 import { Icon } from '../../../src/ui/icons';
 import { ManualLink } from '../../../src/ui/manual-link';
-import { bringsGo, draft, path, postponed, replace, whenStored, type Path } from '../draft';
+import { draft, postponed, replace, whenStored } from '../draft';
 import { ComingWithGo } from '../go/get-command';
 import css from './overview.css?inline';
 import { forgetRun } from '../running';
 import { openStep, solved } from '../steps/stepping';
 import { WorkList } from '../storage/work-list';
+import { bringsGo, chooseGo, choosePath, path, type Path } from '../panes';
 
 addStyles(css);
 
@@ -28,7 +29,7 @@ const chosen = signal<Language | null>(null);
 const OWN_LANGUAGES: [Language | 'go', string][] = [...LANGUAGES, ['go', 'Go']];
 
 function choose(language: Language | 'go'): void {
-  bringsGo.value = language === 'go';
+  chooseGo(language === 'go');
   if (language === 'go') return;
   storeCodingLanguage(language);
   chosen.value = language;
@@ -60,7 +61,7 @@ export function Overview() {
             <button
               aria-describedby={`path-${which}`}
               aria-pressed={now === which}
-              onClick={() => (path.value = which)}
+              onClick={() => choosePath(which)}
             >
               {title}
             </button>

@@ -10,12 +10,12 @@ import type { SharedProgram } from '../../../src/share/shared-program';
 import { goingTo, goTo } from '../../../src/state/run/moment';
 import { frame, undrawnFrame } from '../../../src/state/run/run';
 import { ms } from '../../../src/ui/format';
-import { showLine, tab } from '../draft';
 import { checkState } from '../checks/checking';
 import { isOfThisCode, searchPanel } from '../checks/panel';
 import { finding, isOutdated, isSameRun, onStage, replaying, starting, trouble, verdict } from '../running';
 import { hasPassed } from '../steps/stepping';
 import { areOutdated, firstFindingOf, results } from '../checks/testing';
+import { showLine, tab } from '../panes';
 
 interface Props {
   program: SharedProgram;

@@ -23,7 +23,7 @@ import { Menu } from '../../../src/ui/menu';
 import { Loading } from '../../../src/ui/loading';
 import { onDemand } from '../../../src/ui/on-demand';
 import { Select } from '../../../src/ui/select';
-import { bringsGo, change, draft, findsAsked, isLoaded, path, shown, tab, whenStored } from '../draft';
+import { change, draft, isLoaded, whenStored } from '../draft';
 import { Bugs, BugStrip } from '../checks/bugs';
 import { cancelCheck, checkDraft, isCheckRunning } from '../checks/checking';
 import { Progress } from '../checks/progress';
@@ -35,7 +35,7 @@ import { language, Overview } from './overview';
 import { onStage, run, save, share, starting } from '../running';
 import { Splitter } from './splitter';
 import { Status } from './status';
-import { check, openStep, showsTask } from '../steps/stepping';
+import { check, hideTask, openStep, showsTask, toggleTask } from '../steps/stepping';
 import { assignmentOf, Submission, NextAfterSolved, Task } from '../steps/task';
 import { findInProgram } from '../checks/search';
 import { Tests } from '../checks/tests';
@@ -43,6 +43,16 @@ import { Variables } from '../variables';
 import { Whole } from '../whole';
 import { StorageWarning, VersionQuestion } from '../storage/work-list';
 import { openWork } from '../storage/works';
+import {
+  bringsGo,
+  loadInEditor,
+  openFindAndReplace,
+  path,
+  shown,
+  showOverview,
+  showTab,
+  tab,
+} from '../panes';
 
 addStyles(shared);
 addStyles(css);
@@ -67,7 +77,7 @@ const NARROW_STAGE = 560;
 
 /** The task makes way for a run that the user asks for. It stays after a check, when it is needed most. */
 function runAndWatch(): void {
-  if ((stageLayout.peek()?.width ?? 0) < NARROW_STAGE) showsTask.value = false;
+  if ((stageLayout.peek()?.width ?? 0) < NARROW_STAGE) hideTask();
   void run();
 }
 
@@ -180,7 +190,7 @@ function OverviewHead() {
     <>
       <h2 tabIndex={-1}>Write Raft</h2>
       {program && (
-        <button class="quiet" onClick={() => (tab.value = 'Code')}>
+        <button class="quiet" onClick={() => showTab('Code')}>
           <span>Back to {program.main}</span>
         </button>
       )}
@@ -197,14 +207,11 @@ function Head({ program, step }: Props) {
   const nth = step ? STEPS.indexOf(step) : -1;
   const isPhone = room.value === 'phone';
   const hasSubmitButton = step !== null && assignmentOf(step) !== null && !isPhone;
-  const toOverview = (): void => {
-    path.value = step ? 'learn' : 'own';
-    tab.value = 'Overview';
-  };
+  const toOverview = (): void => showOverview(step ? 'learn' : 'own');
   const { file } = shown.value;
   const options = [
     [
-      { text: 'Find and replace', run: find },
+      { text: 'Find and replace', run: openFindAndReplace },
       step !== null && !hasSubmitButton && { text: 'Submit…', run: () => (submits.value = true) },
       nth >= 0 && {
         text: 'Reset to the starter',
@@ -241,11 +248,7 @@ function Head({ program, step }: Props) {
         {step?.title ?? program.main}
       </h2>
       {step && (
-        <button
-          class="quiet"
-          aria-expanded={showsTask.value}
-          onClick={() => (showsTask.value = !showsTask.value)}
-        >
+        <button class="quiet" aria-expanded={showsTask.value} onClick={toggleTask}>
           Task
         </button>
       )}
@@ -257,11 +260,6 @@ function Head({ program, step }: Props) {
       <Menu name="Options" groups={options} />
     </>
   );
-}
-
-function find(): void {
-  tab.value = 'Code';
-  findsAsked.value += 1;
 }
 
 const choose = (parts: Partial<SharedProgram>): void => change({ ...parts, actions: [], now: 0 });
@@ -279,12 +277,7 @@ function Tools({ program, step }: Props) {
     <div class="bench-tools">
       <nav aria-label="Views of your program">
         {pagesOf(program).map((name) => (
-          <button
-            key={name}
-            class="quiet"
-            aria-current={tab.value === name}
-            onClick={() => (tab.value = name)}
-          >
+          <button key={name} class="quiet" aria-current={tab.value === name} onClick={() => showTab(name)}>
             {name}
           </button>
         ))}
@@ -368,7 +361,7 @@ function Code({ program }: Pick<Props, 'program'>) {
             label="File"
             value={file}
             options={names.map((name) => [name, name])}
-            set={(file) => (shown.value = { file })}
+            set={(file) => loadInEditor({ file })}
           />
           {protocolOf(program).isEditable && (
             <button disabled={file === main} onClick={() => change({ main: file })}>

@@ -2,7 +2,7 @@
 import { addStyles } from '../../../src/add-styles';
 import { DEBUG_OFF } from '../../formats/builds';
 import type { SharedProgram } from '../../../src/share/shared-program';
-import { tab } from '../draft';
+import { tab } from '../panes';
 import css from './go.css?inline';
 import { build } from './served';
 

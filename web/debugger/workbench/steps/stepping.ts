@@ -9,8 +9,9 @@ import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/path/code-steps';
 import { room } from '../../../src/panels/view';
 import { bundledTests } from '../../../src/state/controls/grader';
+import { readOnly } from '../../../src/state/read-only';
 import { plural } from '../../../src/ui/format';
-import { change, draft, reopen, replace, shown, tab } from '../draft';
+import { change, draft, reopen, replace } from '../draft';
 import { searchPanel } from '../checks/panel';
 import { searchDraft } from '../checks/search';
 import { forgetRun, leaveStage, openSchedule } from '../running';
@@ -18,6 +19,7 @@ import { areOutdated, results, runTests } from '../checks/testing';
 import { ownerOfStep } from '../storage/owned';
 import { earlierWorksOnStep, openWork, workOnStep } from '../storage/works';
 import { studentOf, type Owner } from '../../../src/lessons/answers/owner';
+import { loadInEditor, showTab, tab } from '../panes';
 
 export const solved = computed(() => solvedCodeSteps());
 
@@ -53,10 +55,22 @@ function writtenIn({ id }: CodingStep, language: Language): Program | undefined 
   return passed.find(({ files }) => main in files) ?? works[0]?.program.peek() ?? undefined;
 }
 
-export const showsTask = signal(false);
+const state = {
+  showsTask: signal(false),
+};
+
+export const { showsTask } = readOnly(state);
 
 // A phone has room for the task or the code.
-openWork.subscribe(() => (showsTask.value = room.peek() !== 'phone'));
+openWork.subscribe(() => (state.showsTask.value = room.peek() !== 'phone'));
+
+export function toggleTask(): void {
+  state.showsTask.value = !showsTask.peek();
+}
+
+export function hideTask(): void {
+  state.showsTask.value = false;
+}
 
 export function openStep(step: CodingStep, language: Language, anew = false): void {
   const own = anew ? undefined : workOnStep(step.id, fileOfStep(step, language));
@@ -70,14 +84,14 @@ export function openStep(step: CodingStep, language: Language, anew = false): vo
     replace({ ...starter, ...settings, meanings: {} });
   }
   const { main, files } = draft.peek()!;
-  shown.value = { file: main, line: files[main]!.split('\n').findIndex((line) => line.includes('TODO')) + 1 };
+  loadInEditor({ file: main, line: files[main]!.split('\n').findIndex((line) => line.includes('TODO')) + 1 });
 }
 
 export async function check(step: CodingStep): Promise<void> {
   const { main, files, step: named = step.id } = draft.peek()!;
   const { owner } = openWork.peek()!;
   const found = await searchDraft(planOf(step));
-  if (found) tab.value = 'Bugs';
+  if (found) showTab('Bugs');
   if (found !== null) return;
   if (draft.peek()?.files === files) forgetFailure();
   if (step.courseTests) leaveStage();
@@ -96,13 +110,13 @@ export async function check(step: CodingStep): Promise<void> {
 /** The last failure is mended. A reload must not show it again. */
 function forgetFailure(): void {
   if (draft.peek()!.test?.checks !== undefined) change({ test: null, actions: [], now: 0 });
-  if (tab.peek() === 'Bugs') tab.value = 'Code';
+  if (tab.peek() === 'Bugs') showTab('Code');
 }
 
 async function passesCs3700Tests(): Promise<boolean> {
   const [tests, { files }] = [bundledTests.peek(), draft.peek()!];
   change({ amongOurs: false });
-  tab.value = 'Tests';
+  showTab('Tests');
   await runTests(tests, 1);
   const left = tests.filter(({ name }) => areOutdated.peek() || results.peek().get(name)?.tally.passed !== 1);
   if (left.length > 0)

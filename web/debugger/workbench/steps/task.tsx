@@ -26,11 +26,12 @@ import { NextLink } from '../../../src/site/next';
 import { notify } from '../../../src/state/browser/notices';
 import { importOrNotify } from '../../../src/state/browser/parts';
 import { download, fileName } from '../../../src/ui/download';
-import { draft, focusAsked, showLine } from '../draft';
+import { draft } from '../draft';
 import { openWork } from '../storage/works';
 import { solved } from './stepping';
 import { enterName, pendingName } from '../../../src/lessons/answers/people';
 import { student } from '../../../src/state/learner/student';
+import { focusEditor, showLine } from '../panes';
 
 /** The next step opens in the same language. */
 const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));
@@ -87,7 +88,7 @@ function Methods({ title, names }: { title: string; names: string[] }) {
 
     showLine({ file: main, line });
     // Only for the keyboard: on a phone, a focused editor would bring up the keys.
-    if (isByKey) focusAsked.value += 1;
+    if (isByKey) focusEditor();
   };
   return names.length === 0 ? null : (
     <div class="methods">

@@ -9,7 +9,17 @@ import { storeCodingLanguage } from '../../../src/state/learner/coding-language'
 import { AskFirst } from '../../../src/ui/fields';
 import { plural } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
-import { atRisk, postponed, reopen, rivalVersions, saveAsFile, whenStored } from '../draft';
+import {
+  atRisk,
+  cancelPostponed,
+  dropVersionQuestion,
+  openPostponed,
+  postponed,
+  reopen,
+  rivalVersions,
+  saveAsFile,
+  whenStored,
+} from '../draft';
 import { forgetRun } from '../running';
 import type { Work } from './work';
 import { add, openWork, refusal, remove, sync, works } from './works';
@@ -154,15 +164,11 @@ export function StorageWarning() {
   const [why, next, unsaved] = [refusal.value, postponed.value, atRisk.value];
   // Once the code is safe, the question is out of date.
   useEffect(() => {
-    if (unsaved.length === 0) postponed.value = null;
+    if (unsaved.length === 0) cancelPostponed();
   }, [unsaved.length]);
   if (why === null) return null;
   const names = [...new Set(unsaved.map((work) => work.program.value?.main))].join(', ');
   const save = (): void => unsaved.forEach(saveAsFile);
-  const proceed = (): void => {
-    postponed.value = null;
-    next?.();
-  };
   return (
     <div class="bench-warning" role="alert">
       <p>
@@ -177,13 +183,13 @@ export function StorageWarning() {
             class="primary"
             onClick={() => {
               save();
-              proceed();
+              openPostponed();
             }}
           >
             Save and open
           </button>
-          <button onClick={proceed}>Open anyway</button>
-          <button onClick={() => (postponed.value = null)}>Cancel</button>
+          <button onClick={openPostponed}>Open anyway</button>
+          <button onClick={cancelPostponed}>Cancel</button>
         </div>
       ) : (
         <div class="bench-row">
@@ -200,7 +206,7 @@ export function VersionQuestion() {
 
   function continueWith(work: Work): void {
     const program = work.program.peek()!;
-    rivalVersions.value = null;
+    dropVersionQuestion();
     storeCodingLanguage(languageOf(program));
     if (work !== openWork.peek()) forgetRun();
     reopen(add(program, true, work.owner));

@@ -1,5 +1,5 @@
 /** A piece of work: one program in memory, and how it differs from its record in the database. */
-import { signal, type Signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import type { StoredKey } from '../../../src/state/browser/stored-keys';
 import type { Program } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
@@ -43,17 +43,21 @@ export class Work {
   /** The random id of the page that changed it last. */
   writer: string;
   readonly owner: Owner;
-  /** Null if this release cannot read the stored file. It can still be saved as a file. */
-  readonly program: Signal<SharedProgram | null>;
   /** The record's file as this tab last read or wrote it; null if there was no record. */
   base: string | null;
-  /** Whether it has to be written. */
-  readonly isDirty: Signal<boolean>;
-  /** Whether its code has changes that exist only in this tab's memory. */
-  readonly isOnlyCopy = signal(false);
   /** The names of its backups in `localStorage`. */
   readonly backups = new Set<StoredKey>();
   #read: string;
+  readonly #program = signal<SharedProgram | null>(null);
+  readonly #isDirty = signal(false);
+  readonly #isOnlyCopy = signal(false);
+
+  /** Null if this release cannot read the stored file. It can still be saved as a file. */
+  readonly program: ReadonlySignal<SharedProgram | null> = this.#program;
+  /** Whether it has to be written. */
+  readonly isDirty: ReadonlySignal<boolean> = this.#isDirty;
+  /** Whether its code has changes that exist only in this tab's memory. */
+  readonly isOnlyCopy: ReadonlySignal<boolean> = this.#isOnlyCopy;
 
   constructor({ id, file, isOwn, changedAt, writer, owner }: WorkRecord, base: string | null) {
     this.id = id;
@@ -61,9 +65,9 @@ export class Work {
     this.changedAt = changedAt;
     this.writer = writer;
     this.owner = typeof owner === 'string' ? owner : ORIGINAL_OWNER;
-    this.program = signal(programIn(file));
+    this.#program.value = programIn(file);
     this.base = base;
-    this.isDirty = signal(base !== file);
+    this.#isDirty.value = base !== file;
     this.#read = file;
   }
 
@@ -78,6 +82,29 @@ export class Work {
     this.isOwn = isOwn;
     this.changedAt = changedAt;
     this.base = this.#read = file;
-    this.program.value = programIn(file);
+    this.#program.value = programIn(file);
+  }
+
+  /** Changes only this tab's memory. `edit` in `works.ts` also stores it. */
+  replaceProgram(program: SharedProgram): void {
+    this.#program.value = program;
+  }
+
+  markDirty(): void {
+    this.#isDirty.value = true;
+  }
+
+  markCodeEdited(): void {
+    this.#isOnlyCopy.value = true;
+    this.isOwn = true;
+  }
+
+  markSavedAsFile(): void {
+    this.#isOnlyCopy.value = false;
+  }
+
+  markStored(): void {
+    this.#isOnlyCopy.value = false;
+    this.#isDirty.value = false;
   }
 }

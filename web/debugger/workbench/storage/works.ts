@@ -22,22 +22,30 @@ import {
 } from '../../../src/lessons/answers/owner';
 import { readWork, writeWork } from '../../../src/state/browser/saved-work';
 import { markHasPrograms } from '../../../src/state/learner/student';
+import { readOnly } from '../../../src/state/read-only';
 import { ownerOfStep } from './owned';
 
 const THIS_PAGE = newId();
 
-/** The latest change first. */
-export const works = signal<readonly Work[]>([]);
+const state = {
+  /** The latest change first. */
+  works: signal<readonly Work[]>([]),
+  /** The work in this tab's editor. */
+  openWork: signal<Work | null>(null),
+  /** Why the database last failed. Null again after a successful write. */
+  refusal: signal<'full' | 'unavailable' | null>(null),
+};
 
-/** The work in this tab's editor. */
-export const openWork = signal<Work | null>(null);
+export const { works, openWork, refusal } = readOnly(state);
 
-/** Why the database last failed. Null again after a successful write. */
-export const refusal = signal<'full' | 'unavailable' | null>(null);
+/** Null leaves the editor empty. */
+export function switchWork(work: Work | null): void {
+  state.openWork.value = work;
+}
 
 /** Sorts the works and publishes them in `works`. */
 function list(all: readonly Work[] = works.peek()): void {
-  works.value = all.toSorted((one, other) => other.changedAt - one.changedAt);
+  state.works.value = all.toSorted((one, other) => other.changedAt - one.changedAt);
 }
 
 /** Keeps the order of changes even if the clock is set back. */
@@ -50,7 +58,7 @@ function enqueue(job: () => Promise<void>): Promise<boolean> {
   const done = queue.then(job).then(
     () => true,
     (error: unknown) => {
-      refusal.value = (error as Error | null)?.name === 'QuotaExceededError' ? 'full' : 'unavailable';
+      state.refusal.value = (error as Error | null)?.name === 'QuotaExceededError' ? 'full' : 'unavailable';
       return false;
     },
   );
@@ -77,7 +85,7 @@ export function flush(): Promise<boolean> {
       }
     }
     if (errors.length > 0) throw errors[0];
-    if (dirty.length > 0) refusal.value = null;
+    if (dirty.length > 0) state.refusal.value = null;
     if (works.peek().some((work) => work.isDirty.peek())) return;
     removeOldPrograms?.();
     removeOldPrograms = undefined;
@@ -104,7 +112,7 @@ async function write(work: Work): Promise<void> {
   const written = await update(work.id, (stored) => resolved(record, base, stored), durability);
   if (written) work.base = written.file;
   if (work.program.peek() === program) {
-    work.isDirty.value = work.isOnlyCopy.value = false;
+    work.markStored();
     dropBackups(work);
   }
   if (written && written.id !== work.id) {
@@ -150,7 +158,7 @@ export async function load(): Promise<Work | undefined> {
     const work = isTaken(backup.id)
       ? new Work({ ...backup, id: newId() }, null)
       : new Work(backup, backup.base);
-    work.isDirty.value = true;
+    work.markDirty();
     work.backups.add(name);
     list([...works.peek(), work]);
   }
@@ -251,7 +259,7 @@ export function add(program: SharedProgram, isOwn = false, owner = ownerOfStep(p
     list();
   } else {
     work = new Work({ id: newId(), file: '', isOwn, changedAt: now(), writer: THIS_PAGE, owner }, null);
-    work.program.value = program;
+    work.replaceProgram(program);
     markHasPrograms(studentOf(owner));
     list([work, ...works.peek()]);
     void flush();
@@ -273,12 +281,12 @@ export function addDated(program: SharedProgram, owner: Owner, changedAt: number
 
 export function edit(work: Work, program: SharedProgram): void {
   const before = work.program.peek();
-  work.isDirty.value = true;
+  work.markDirty();
   work.writer = THIS_PAGE;
   batch(() => {
-    work.program.value = program;
+    work.replaceProgram(program);
     if (before && isSameCode(before, program)) return;
-    work.isOwn = work.isOnlyCopy.value = true;
+    work.markCodeEdited();
     work.changedAt = now();
     list();
     askForPersistence();
@@ -298,7 +306,7 @@ export async function remove(work: Work): Promise<void> {
     }
     dropBackups(work);
     batch(() => {
-      if (openWork.peek() === work) openWork.value = null;
+      if (openWork.peek() === work) state.openWork.value = null;
       list(works.peek().filter((other) => other !== work));
     });
   });

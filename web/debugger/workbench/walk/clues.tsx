@@ -3,9 +3,9 @@ import type { FindingReport } from '../../core/pkg/raft_debugger.js';
 import { lostEntry } from '../../../src/engine/playback/origins';
 import { changedFrame } from '../../../src/state/run/paced-frame';
 import { count } from '../../../src/ui/format';
-import { tab } from '../draft';
 import { PlaceLink } from './place';
 import { isOutdated, onStage } from '../running';
+import { showTab } from '../panes';
 import { walkStep } from './walk';
 
 /** These show long after their cause, if that is an entry which the replica dropped. */
@@ -20,7 +20,7 @@ export function Clues({ finding: { name, replica, at } }: { finding: FindingRepo
     ? lostEntry(playbackIndex, playbackIndex.addressOf(replica), at)
     : undefined;
   const walk = (): void => {
-    tab.value = 'Code';
+    showTab('Code');
     void walkStep(replica, at);
   };
   return (

@@ -5,9 +5,10 @@ import type { Origin } from '../../../src/engine/playback/origins';
 import { closePanel, room, shown } from '../../../src/panels/view';
 import { protocolOf } from '../../protocols/protocols';
 import { placeName } from '../../../src/ui/format';
-import { draft, showLine } from '../draft';
+import { draft } from '../draft';
 import { openProgram } from '../open';
-import { closeWalk, hits, isEdited, remark, walkFrom } from './walk';
+import { showLine } from '../panes';
+import { closeWalkAt, isEdited, walkFrom } from './walk';
 import css from './place.css?inline';
 
 addStyles(css);
@@ -64,10 +65,5 @@ export function openAt({ place, step }: Props, caller?: SourceLocation): void {
   openProgram();
   showLine({ file, line });
   if (step && !isEdited(file) && protocolOf(draft.peek()).canWalk) void walkFrom({ place, step }, caller);
-  else {
-    closeWalk();
-    hits.value = null;
-    if (isEdited(file))
-      remark.value = `You changed ${file} since this run, so its line ${line} may have moved. Press Run.`;
-  }
+  else closeWalkAt({ file, line });
 }

@@ -10,9 +10,10 @@ import { count, ms, plural } from '../../../src/ui/format';
 import { Icon, type IconName } from '../../../src/ui/icons';
 import { Select } from '../../../src/ui/select';
 import { Slider } from '../../../src/ui/slider';
-import { cursorLine, shown } from '../draft';
 import { onStage } from '../running';
+import { cursorLine, shown } from '../panes';
 import {
+  closeHits,
   closeWalk,
   findHits,
   hits,
@@ -138,7 +139,7 @@ function Hits({ steps, line, upTo, isAll }: NonNullable<typeof hits.value>) {
         isOff={chosen === steps.length - 1}
         press={() => go(1)}
       />
-      <Tool label="Close the list" icon="close" press={() => (hits.value = null)} />
+      <Tool label="Close the list" icon="close" press={closeHits} />
     </div>
   );
 }

@@ -9,22 +9,26 @@ import { protocolOf } from '../../protocols/protocols';
 import { goTo } from '../../../src/state/run/moment';
 import { actions, frame, pause } from '../../../src/state/run/run';
 import { selected } from '../../../src/state/run/selection';
+import { readOnly } from '../../../src/state/read-only';
 import { ms } from '../../../src/ui/format';
-import { draft, showLine } from '../draft';
+import { draft } from '../draft';
 import { Replay, type Found } from './replay';
 import { onStage, setupOf } from '../running';
+import { showLine } from '../panes';
 import { holds, positionOf, type Position } from './walk-values';
 
-/** All steps of one process at one time, and the current line. */
-export const walk = signal<(Position & { steps: ProbedStep[] }) | null>(null);
+const state = {
+  /** All steps of one process at one time, and the current line. */
+  walk: signal<(Position & { steps: ProbedStep[] }) | null>(null),
+  /** The steps in which a line ran. `isAll` is false if there were too many to reach the end of the run. */
+  hits: signal<(Found & { file: string; line: number; isAll: boolean }) | null>(null),
+  /** The share of the replay that is done, while one runs. */
+  searching: signal<number | null>(null),
+  /** Why the last request shows nothing. */
+  remark: signal<string | null>(null),
+};
 
-/** The steps in which a line ran. `isAll` is false if there were too many to reach the end of the run. */
-export const hits = signal<(Found & { file: string; line: number; isAll: boolean }) | null>(null);
-
-/** The share of the replay that is done, while one runs. */
-export const searching = signal<number | null>(null);
-/** Why the last request shows nothing. */
-export const remark = signal<string | null>(null);
+export const { walk, hits, searching, remark } = readOnly(state);
 
 /** Whether a file differs from the one that ran, so that the run's line numbers may not fit it. */
 export const isEdited = (file: string): boolean =>
@@ -36,12 +40,12 @@ let requests = 0;
 
 export function closeWalk(): void {
   requests += 1;
-  batch(() => (walk.value = searching.value = remark.value = null));
+  batch(() => (state.walk.value = state.searching.value = state.remark.value = null));
 }
 
 function closeAll(): void {
   closeWalk();
-  hits.value = null;
+  state.hits.value = null;
 }
 
 onStage.subscribe(() => {
@@ -60,19 +64,20 @@ async function find(query: Query, until: number): Promise<Found | null> {
     const sandbox = new Sandbox();
     second = { sandbox, replay: new Replay(sandbox, setupOf(stage.program)) };
   }
-  [searching.value, remark.value] = [0, null];
+  state.searching.value = 0;
+  state.remark.value = null;
   const isCurrent = (): boolean => request === requests;
   try {
     const found = await second.replay.find(query, actions.peek(), until, (now) => {
-      if (isCurrent()) searching.value = Math.max(0, now / (until + 1));
+      if (isCurrent()) state.searching.value = Math.max(0, now / (until + 1));
       return isCurrent();
     });
     return isCurrent() ? found : null;
   } catch (failure) {
-    if (isCurrent()) remark.value = (failure as Error).message;
+    if (isCurrent()) state.remark.value = (failure as Error).message;
     return null;
   } finally {
-    if (isCurrent()) searching.value = null;
+    if (isCurrent()) state.searching.value = null;
   }
 }
 
@@ -81,7 +86,7 @@ async function stepsAt(member: string, at: number): Promise<ProbedStep[] | null>
   const known = walk.peek()?.steps;
   if (known?.[0]?.member === member && known[0].at === at) {
     requests += 1;
-    searching.value = remark.value = null;
+    state.searching.value = state.remark.value = null;
     return known;
   }
   const found = await find({ member, at }, at);
@@ -93,8 +98,8 @@ async function stepsAt(member: string, at: number): Promise<ProbedStep[] | null>
   const steps = found.steps.filter(({ lines }) => lines.length > 0);
   const isSame = inPlayback.every(({ event }) => sent.has(event.body ?? ''));
   if (isSame && steps.length > 0) return steps;
-  walk.value = null;
-  remark.value =
+  state.walk.value = null;
+  state.remark.value =
     found.steps.length > 0 && !isSame
       ? 'The replay diverged, so its lines are not shown. Iterating over a set of your own objects can cause this, because the order varies.'
       : `${member} ran none of your code at ${ms(at)} ms.`;
@@ -102,7 +107,7 @@ async function stepsAt(member: string, at: number): Promise<ProbedStep[] | null>
 }
 
 function show(steps: ProbedStep[], position: Position): void {
-  walk.value = { steps, ...position };
+  state.walk.value = { steps, ...position };
   const { file, line } = steps[position.step]!.lines[position.line]!.place;
   if (!isEdited(file)) showLine({ file, line });
 }
@@ -110,14 +115,14 @@ function show(steps: ProbedStep[], position: Position): void {
 /** Walks through the step of an origin, from its line or from one of that line's callers. */
 export async function walkFrom(origin: Origin, caller?: SourceLocation): Promise<void> {
   const { member, at } = origin.step;
-  hits.value = null;
-  if (walk.peek()?.steps[0]?.at !== at) walk.value = null;
+  state.hits.value = null;
+  if (walk.peek()?.steps[0]?.at !== at) state.walk.value = null;
   const steps = await stepsAt(member, at);
   if (steps === null) return;
   const position = positionOf(steps, origin, caller);
   if (position) show(steps, position);
   else
-    [walk.value, remark.value] = [
+    [state.walk.value, state.remark.value] = [
       null,
       `This line ran before ${ms(at)} ms, in an earlier step of ${member}.`,
     ];
@@ -142,7 +147,7 @@ const last = (steps: ProbedStep[]): Position => ({ step: steps.length - 1, line:
 
 /** Walks through what a process did at one time, from its first line. */
 export function walkStep(member: string, at: number): Promise<void> {
-  hits.value = null;
+  state.hits.value = null;
   return walkAt(member, at, last);
 }
 
@@ -158,8 +163,8 @@ export async function walkLastStep(): Promise<void> {
   const { member, at } =
     (pick?.kind === 'replica' ? own[rowOf(pick.name)] : undefined) ??
     own.sort((one, other) => other.at - one.at)[0]!;
-  hits.value = null;
-  if (at < 0) remark.value = `${member} has not taken a step yet.`;
+  state.hits.value = null;
+  if (at < 0) state.remark.value = `${member} has not taken a step yet.`;
   else await walkAt(member, at, last);
 }
 
@@ -175,7 +180,7 @@ export async function walkOn(direction: -1 | 1): Promise<void> {
   const next = direction > 0 ? times.find((one) => one > at) : times.findLast((one) => one < at);
   if (next !== undefined) await walkAt(member, next, direction > 0 ? first : last);
   else
-    remark.value =
+    state.remark.value =
       direction > 0 ? 'The run has not gone any further yet. Press Play first.' : 'This is its first step.';
 }
 
@@ -187,16 +192,16 @@ export async function findHits(file: string, line: number): Promise<void> {
   if (stage === null || !protocolOf(stage.program).canWalk) return;
   closeAll();
   if (isEdited(file)) {
-    remark.value = `You changed ${file} since this run. Press Run first.`;
+    state.remark.value = `You changed ${file} since this run. Press Run first.`;
     return;
   }
   const until = frame.peek()!.end;
   const found = await find({ file, line }, until);
   if (found === null) return;
   const text = stage.program.files[file]?.split(/\r\n?|\n/)[line - 1] ?? '';
-  if (found.steps.length > 0) hits.value = { ...found, file, line, isAll: found.upTo >= until };
-  else if (NO_STATEMENT.test(text)) remark.value = `Line ${line} has no statement.`;
-  else remark.value = `Line ${line} has not run in any replica up to ${ms(until)} ms.`;
+  if (found.steps.length > 0) state.hits.value = { ...found, file, line, isAll: found.upTo >= until };
+  else if (NO_STATEMENT.test(text)) state.remark.value = `Line ${line} has no statement.`;
+  else state.remark.value = `Line ${line} has not run in any replica up to ${ms(until)} ms.`;
 }
 
 /** Goes to a step of `hits`, and walks through it from the line. */
@@ -214,4 +219,16 @@ export function walkHit({ member, at, nth, lines: [hit] }: ProbedStep): Promise<
       ),
     };
   });
+}
+
+export function closeHits(): void {
+  state.hits.value = null;
+}
+
+/** For a line that is shown without its steps. It says so if the line may have moved since the run. */
+export function closeWalkAt({ file, line }: SourceLocation): void {
+  closeWalk();
+  closeHits();
+  if (isEdited(file))
+    state.remark.value = `You changed ${file} since this run, so its line ${line} may have moved. Press Run.`;
 }
