@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { Program } from '../../src/files/program';
 import { protocolOf } from '../protocols/protocols';
 import { copied, copyByHand } from '../../src/ui/clipboard';
-import { openDialog } from '../../src/ui/dialogs';
+import { closeDialog } from '../../src/ui/dialogs';
 import { download } from '../../src/ui/download';
 import { NumberField, Switch } from '../../src/ui/fields';
 import { plural } from '../../src/ui/format';
@@ -124,7 +124,7 @@ function given(methods = form.peek().methods): SharedProgram {
 }
 
 function open(program: SharedProgram): void {
-  openDialog.value = null;
+  closeDialog();
   void openExactly(program);
 }
 

@@ -6,7 +6,7 @@ import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/labels
 import { layOutLabels, outlinesOf, trayOutlines } from '../../src/stage/layout/label-layout';
 import { placedLabels, stageLayout } from '../../src/stage/view/stage-view';
 import { changedFrame } from '../../src/state/run/paced-frame';
-import { isStageEmpty } from '../../src/panels/view';
+import { isStageEmpty } from '../../src/panels/layout/workbench';
 import { Icon } from '../../src/ui/icons';
 import css from './beside.css?inline';
 import { draft } from './draft';

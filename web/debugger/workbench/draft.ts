@@ -8,6 +8,7 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { Program } from '../../src/files/program';
 import { UNPLAYED, type SharedProgram } from '../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../src/state/browser/storage';
+import { askBeforeLeaving } from '../../src/state/browser/leaving';
 import { readOnly } from '../../src/state/read-only';
 import { download, fileName } from '../../src/ui/download';
 import type { Work } from './storage/work';
@@ -92,9 +93,7 @@ addEventListener('focus', catchUp);
 // Phones end a hidden page without another event.
 addEventListener('visibilitychange', () => (document.hidden ? backUp() : catchUp()));
 addEventListener('pagehide', backUp);
-addEventListener('beforeunload', (event) => {
-  if (!backUp() || atRisk.peek().length > 0) event.preventDefault();
-});
+askBeforeLeaving(() => !backUp() || atRisk.peek().length > 0);
 
 /** Edits the draft and stores it. */
 export function change(parts: Partial<SharedProgram>): void {

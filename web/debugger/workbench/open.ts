@@ -7,7 +7,8 @@ import { languageOf, type Language, type Program } from '../../src/files/program
 import { programIn, withFiles } from '../../src/share/program-files';
 import { Loading } from '../../src/ui/loading';
 import { onDemand } from '../../src/ui/on-demand';
-import { isGuided, placeLink, runNote, workbench } from '../../src/panels/view';
+import { workbench, openWorkbench, showRunNote, linkPlacesWith } from '../../src/panels/layout/workbench';
+import { isGuided } from '../../src/state/places/activity-card';
 import type { AssignmentStep } from '../../src/share/assignment';
 import {
   readProgramFile,
@@ -62,8 +63,8 @@ const BENCH = {
   Overlay: onDemand(() => import('./beside').then((m) => m.OnStage)),
 };
 
-runNote.value = onDemand(() => import('./beside').then((m) => m.OutdatedRun));
-placeLink.value = onDemand(() => import('./walk/place').then((m) => m.PlaceLink));
+showRunNote(onDemand(() => import('./beside').then((m) => m.OutdatedRun)));
+linkPlacesWith(onDemand(() => import('./walk/place').then((m) => m.PlaceLink)));
 
 /** The name of the code that is in view beside the stage. A lesson keeps the stage for its own run. */
 const codeInView = computed(() =>
@@ -90,7 +91,7 @@ effect(() => {
 });
 
 export function openProgram(): void {
-  workbench.value = BENCH;
+  openWorkbench(BENCH);
 }
 
 export function openSteps(): void {

@@ -15,8 +15,7 @@ import { programFile, programFragment, type SharedProgram } from '../../src/shar
 import { goingTo, goTo } from '../../src/state/run/moment';
 import { notify } from '../../src/state/browser/notices';
 import { showPlayback } from '../../src/state/run/playback';
-import { actions, ask, changes, frame, pause, playback } from '../../src/state/run/run';
-import { watched } from '../../src/state/run/selection';
+import { actions, frame, noteReinterpretation, pause, playback } from '../../src/state/run/run';
 import { readOnly } from '../../src/state/read-only';
 import { change, draft, isSameCode } from './draft';
 import { emptyStage } from './empty-stage';
@@ -255,8 +254,7 @@ export function pointAt(chosen: Meanings): void {
   const meanings = { ...draft.peek()!.meanings, ...chosen };
   change({ meanings });
   onStage.peek()?.player.interpret(meanings);
-  changes.value += 1;
-  void ask({ type: 'watch', watch: watched.peek() });
+  noteReinterpretation();
 }
 
 export function save(): void {

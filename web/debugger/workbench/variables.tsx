@@ -6,10 +6,10 @@ import { protocolOf } from '../protocols/protocols';
 import { placeName, plural } from '../../src/ui/format';
 import { Marked } from '../../src/panels/inspector/playback';
 import { Select } from '../../src/ui/select';
-import { view } from '../../src/panels/view';
+import { bringToFront } from '../../src/panels/layout/open-panels';
+import { inspectReplica } from '../../src/state/run/selection';
 import type { Role } from '../../src/engine/playback/events';
 import { changedFrame } from '../../src/state/run/paced-frame';
-import { selected } from '../../src/state/run/selection';
 import { openAt } from './walk/place';
 import { onStage, pointAt } from './running';
 
@@ -36,8 +36,8 @@ export function Variables() {
   const replicaStates = playbackIndex.replicaStatesAt(now);
   const names = [...new Set(processes.flatMap(({ variables }) => [...variables.keys()]))];
   const inspect = (row: number): void => {
-    selected.value = { kind: 'replica', name: `S${row + 1}` };
-    view.value = 'inspector';
+    inspectReplica(`S${row + 1}`);
+    bringToFront('inspector');
   };
   return (
     <div class="bench-page">

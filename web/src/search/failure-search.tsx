@@ -1,6 +1,6 @@
 /** "Search for a failure": one panel for the random search and the exhaustive one. */
 import { computed } from '@preact/signals';
-import { workbench } from '../panels/view';
+import { workbench, openWorkbench, closeWorkbench } from '../panels/layout/workbench';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
@@ -24,7 +24,7 @@ workbench.subscribe((open) => {
 });
 
 export function openSearch(method: Method): void {
-  workbench.value = BENCHES[method];
+  openWorkbench(BENCHES[method]);
   if (method === 'exhaustive') void loadChoices();
 }
 
@@ -34,7 +34,7 @@ function Panel() {
       <div class="bench-head">
         <h2>Search for a failure</h2>
         <ManualLink topic={isRandom.value ? 'search' : 'explore'} />
-        <button class="quiet square" aria-label="Close the search" onClick={() => (workbench.value = null)}>
+        <button class="quiet square" aria-label="Close the search" onClick={closeWorkbench}>
           <Icon name="close" />
         </button>
       </div>

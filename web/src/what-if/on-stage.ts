@@ -1,7 +1,7 @@
 /** Opens a run as a playback on the playground's stage, which has the timeline, the diagram and exports. */
 import type { WhatIfGame } from '../engine/pkg/raft_playground';
 import { readPlayback } from '../engine/playback/format';
-import { closeAllPanels } from '../panels/view';
+import { closeAllPanels } from '../panels/layout/open-panels';
 import { notifyError } from '../state/browser/notices';
 import { setSpeedOfRun, showPlayback } from '../state/run/playback';
 import { close } from '../ui/dialog';

@@ -2,7 +2,8 @@
 import { batch } from '@preact/signals';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { placeName } from '../../../src/ui/format';
-import { closePanel, room, shown } from '../../../src/panels/view';
+import { closePanel, shown } from '../../../src/panels/layout/open-panels';
+import { room } from '../../../src/state/browser/screen-size';
 import { showCode, shownTest } from './shown';
 
 function showLine(place: SourceLocation): void {

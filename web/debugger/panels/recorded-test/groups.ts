@@ -1,11 +1,11 @@
 /** Puts one group of a recorded test on the stage. */
 import type { TestReport } from '../../core/pkg/raft_debugger.js';
 import { spanOf } from '../../grading/full-report';
-import { opening } from '../../../src/state/inquiries/diagram';
+import { openDiagramAt } from '../../../src/state/inquiries/diagram';
 import { goTo } from '../../../src/state/run/moment';
 import { showPlayback } from '../../../src/state/run/playback';
 import { playback } from '../../../src/state/run/run';
-import { recordedCode } from '../../../src/panels/inspector/recorded-code';
+import { linkToCode } from '../../../src/panels/inspector/recorded-code';
 import { CodeLink } from './code-link';
 import { shownTest, showTest, type ShownTest } from './shown';
 
@@ -26,13 +26,13 @@ export async function showGroup(
   if (!isOnStage) {
     const player = await showPlayback(test.playbacks[group]!, { presentation: PRESENTATION });
     showTest({ ...test, group, player });
-    recordedCode.value = { player, Link: CodeLink };
+    linkToCode({ player, Link: CodeLink });
 
     const hasBug = report?.report.events.some(({ kind }) => kind === 'bug') === true;
     const span = hasBug
       ? spanOf(report.report)
       : { from: Math.max(0, at - SPAN), to: Math.max(SPAN, at + SPAN / 10) };
-    opening.value = { player, ...span };
+    openDiagramAt({ player, ...span });
   }
   await goTo(Math.min(at, test.test.end));
 }

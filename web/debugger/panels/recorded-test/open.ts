@@ -3,14 +3,16 @@ import { batch } from '@preact/signals';
 import type { Playback } from '../../../src/engine/playback/events';
 import { readRecordedTest } from '../../formats/recorded-test';
 import { notify } from '../../../src/state/browser/notices';
-import { room, showBottomPanel, workbench } from '../../../src/panels/view';
+import { showBottomPanel } from '../../../src/panels/layout/open-panels';
+import { openWorkbench } from '../../../src/panels/layout/workbench';
+import { room } from '../../../src/state/browser/screen-size';
 import { showGroup } from './groups';
 import { TestPanel } from './panel';
 import { showReport } from './shown';
 
 const BENCH = { name: 'Your test', isDebug: true, Panel: TestPanel };
 
-const openPanel = (): void => void (workbench.value = BENCH);
+const openPanel = (): void => openWorkbench(BENCH);
 
 /** Returns false if the explanation is damaged. The file is still an ordinary playback of its first group then. */
 export async function openRecordedTest(file: Playback): Promise<boolean> {

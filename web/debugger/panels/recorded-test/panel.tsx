@@ -15,7 +15,7 @@ import { frame } from '../../../src/state/run/run';
 import { count } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
 import { ReportView } from '../report/report-view';
-import { workbench } from '../../../src/panels/view';
+import { closeWorkbench } from '../../../src/panels/layout/workbench';
 import benchCss from '../../../src/panels/page/workbench.css?inline';
 import { CodeLink } from './code-link';
 import { showGroup } from './groups';
@@ -34,7 +34,7 @@ export function TestPanel() {
     <section class="bench recorded-test">
       <header class="bench-head">
         <h2>{name}</h2>
-        <button class="quiet square" aria-label="Close your test" onClick={() => (workbench.value = null)}>
+        <button class="quiet square" aria-label="Close your test" onClick={closeWorkbench}>
           <Icon name="close" />
         </button>
       </header>

@@ -1,6 +1,6 @@
 /** The column beside the stage for a failed step of the Rust lab: the mistake, and the call that shows it. */
 import { addStyles } from '../../../src/add-styles';
-import { workbench } from '../../../src/panels/view';
+import { closeWorkbench } from '../../../src/panels/layout/workbench';
 import benchCss from '../../../src/panels/page/workbench.css?inline';
 import { goTo } from '../../../src/state/run/moment';
 import { Icon } from '../../../src/ui/icons';
@@ -19,7 +19,7 @@ export function LabPanel({ report }: { report: LabReport }) {
     <section class="bench lab-report">
       <header class="bench-head">
         <h2>{title}</h2>
-        <button class="quiet square" aria-label="Close your report" onClick={() => (workbench.value = null)}>
+        <button class="quiet square" aria-label="Close your report" onClick={closeWorkbench}>
           <Icon name="close" />
         </button>
       </header>

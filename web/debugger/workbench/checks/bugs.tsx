@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { addStyles } from '../../../src/add-styles';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { ALSO_AT, blamedPlace } from '../../grading/report';
-import { showBottomPanel } from '../../../src/panels/view';
+import { showBottomPanel } from '../../../src/panels/layout/open-panels';
 import { protocolOf } from '../../protocols/protocols';
 import { SaveAndShare, SavedTests, Notes, Outcome, Progress } from '../../../src/search/search-panel';
 import { Badge } from '../../../src/search/badge';

@@ -20,7 +20,7 @@ import {
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { protocolOf } from '../../protocols/protocols';
 import { SearchPanel } from '../../../src/search/search-panel';
-import { opening } from '../../../src/state/inquiries/diagram';
+import { openDiagramAt } from '../../../src/state/inquiries/diagram';
 import type { Pool } from '../../../src/workers/pool';
 import { draft } from '../draft';
 import { onStage, openSchedule, share } from '../running';
@@ -101,7 +101,7 @@ onStage.subscribe((stage) => {
   if (!found) return;
   const zoom = (): void => {
     const report = fullReportOf(found);
-    if (report) opening.value = { player: stage.player, ...spanOf(report) };
+    if (report) openDiagramAt({ player: stage.player, ...spanOf(report) });
   };
   loadCoreOnPage().then(zoom, () => null);
 });

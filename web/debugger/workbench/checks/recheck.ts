@@ -4,7 +4,7 @@ import type { ObstacleReport } from '../../core/pkg/raft_debugger.js';
 import { headingOf } from '../../../src/grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
-import { workbench } from '../../../src/panels/view';
+import { workbench } from '../../../src/panels/layout/workbench';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { Pool } from '../../../src/workers/pool';
 import { readOnly } from '../../../src/state/read-only';

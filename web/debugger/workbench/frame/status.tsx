@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import { languageOf } from '../../../src/files/program';
 import type { ShownFinding } from '../../runtimes/service';
 import { title } from '../../../src/state/run/open-text';
-import { isStageEmpty } from '../../../src/panels/view';
+import { isStageEmpty } from '../../../src/panels/layout/workbench';
 import { protocolOf } from '../../protocols/protocols';
 import { Notes, Outcome, Progress } from '../../../src/search/search-panel';
 import type { SharedProgram } from '../../../src/share/shared-program';

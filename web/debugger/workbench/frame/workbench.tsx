@@ -4,14 +4,15 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../../src/add-styles';
 import { readStep, STEPS, type CodingStep } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
-import { room, workbench } from '../../../src/panels/view';
+import { closeWorkbench } from '../../../src/panels/layout/workbench';
+import { room } from '../../../src/state/browser/screen-size';
 import shared from '../../../src/panels/page/workbench.css?inline';
 import { protocolOf } from '../../protocols/protocols';
 import { stageLayout } from '../../../src/stage/view/stage-view';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { loadTests, tests } from '../../../src/state/controls/grader';
 import { importOrNotify } from '../../../src/state/browser/parts';
-import { lingers } from '../../../src/state/run/playback';
+import { lingers, toggleLingering } from '../../../src/state/run/playback';
 import { bundledScenarios } from '../../../src/state/run/scenarios';
 import { download } from '../../../src/ui/download';
 import { isFocusFree } from '../../../src/ui/focus';
@@ -115,7 +116,7 @@ export function Workbench() {
             }
           />
         )}
-        <button class="quiet square" aria-label="Close your program" onClick={() => (workbench.value = null)}>
+        <button class="quiet square" aria-label="Close your program" onClick={closeWorkbench}>
           <Icon name="close" />
         </button>
       </div>
@@ -232,7 +233,7 @@ function Head({ program, step }: Props) {
         on: program.amongOurs,
         run: () => choose({ amongOurs: !program.amongOurs }),
       },
-      { text: 'Follow the messages', on: lingers.value, run: () => (lingers.value = !lingers.value) },
+      { text: 'Follow the messages', on: lingers.value, run: toggleLingering },
     ],
   ];
   return (

@@ -7,7 +7,7 @@ import { storePassedCode, migrateCode, passedCodeOf } from '../../../src/lessons
 import { isSameJson } from '../../../src/lessons/answers/same-json';
 import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/path/code-steps';
-import { room } from '../../../src/panels/view';
+import { room } from '../../../src/state/browser/screen-size';
 import { bundledTests } from '../../../src/state/controls/grader';
 import { readOnly } from '../../../src/state/read-only';
 import { plural } from '../../../src/ui/format';

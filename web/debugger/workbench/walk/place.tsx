@@ -2,7 +2,8 @@
 import { addStyles } from '../../../src/add-styles';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import type { Origin } from '../../../src/engine/playback/origins';
-import { closePanel, room, shown } from '../../../src/panels/view';
+import { closePanel, shown } from '../../../src/panels/layout/open-panels';
+import { room } from '../../../src/state/browser/screen-size';
 import { protocolOf } from '../../protocols/protocols';
 import { placeName } from '../../../src/ui/format';
 import { draft } from '../draft';

@@ -121,11 +121,10 @@ export async function walkFrom(origin: Origin, caller?: SourceLocation): Promise
   if (steps === null) return;
   const position = positionOf(steps, origin, caller);
   if (position) show(steps, position);
-  else
-    [state.walk.value, state.remark.value] = [
-      null,
-      `This line ran before ${ms(at)} ms, in an earlier step of ${member}.`,
-    ];
+  else {
+    state.walk.value = null;
+    state.remark.value = `This line ran before ${ms(at)} ms, in an earlier step of ${member}.`;
+  }
 }
 
 export function moveTo(line: number): void {

@@ -23,7 +23,7 @@ import {
   studentName,
 } from '../../state/learner/student';
 import { readOnly } from '../../state/read-only';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { profileIdsOf } from './profile-id';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
@@ -81,7 +81,7 @@ export function askAboutAuthor(inFile: string, ids: string[], callbacks: AuthorC
     else await callbacks.answered(undefined);
   }
 
-  openDialog.value = 'lessons';
+  showPlace('lessons');
   state.authorQuestion.value = { inFile, here: shownNameOf(id), reply };
 }
 

@@ -24,7 +24,7 @@ import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { rereadWork } from '../../state/browser/saved-work';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { plural } from '../../ui/format';
 import { codeTaskOf, statusOfStep, titleOfStep } from '../answers/code';
 import { addEarlierName, isCorrectedIn, storedNamesOf } from '../answers/earlier-names';
@@ -188,7 +188,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
   continueAs(author, isOlderName ? nameOfStudent(author) : name);
   // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
-  openDialog.value = 'lessons';
+  showPlace('lessons');
 
   const sentences = [`Loaded the submission of ${name}.`];
   if (loaded.length < files.length)

@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { STEPS } from '../../grading/steps';
 import { programs } from '../../panels/programs';
 import { idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog } from '../../ui/dialogs';
 import { codeAnswer, codeOf, codeTaskOf, statusOfCode, type StepCode } from '../answers/code';
 import { chooseAnswer } from '../answers/replace';
 import { canRestore, recordOf } from '../answers/store';
@@ -21,7 +21,7 @@ async function openFile(text: string): Promise<void> {
   if (workbench === null) return;
 
   await leaveActivity();
-  openDialog.value = null;
+  closeDialog();
   await workbench.openProgramFile(text);
 }
 

@@ -1,8 +1,10 @@
 /** The lazily loaded UI of lessons and exercises: the card of the current one. */
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { isGuideBeside, wantsGuide, toggleGuide } from '../../panels/presenter/guide';
-import { hasTask, view, presenting } from '../../panels/view';
+import { hideGuide, isGuideBeside, toggleGuide } from '../../panels/presenter/guide';
+import { hideFrontPanel } from '../../panels/layout/open-panels';
+import { noteTaskCard } from '../../state/places/activity-card';
+import { presenting } from '../../state/places/presenting';
 import '../state/addresses';
 import { exercise, lesson } from '../state/current';
 import { ExerciseCard } from '../exercise/exercise-card';
@@ -17,10 +19,10 @@ addStyles(css);
 
 /** Leads back to the card when a panel hides it on a phone, or the stage does in presenter mode. */
 function BackButton() {
-  useEffect(() => () => void (wantsGuide.value = false), []);
+  useEffect(() => hideGuide, []);
   if (!presenting.value) {
     return (
-      <button class="guide-back" onClick={() => (view.value = null)}>
+      <button class="guide-back" onClick={hideFrontPanel}>
         Back to the {lesson.value ? 'lesson' : 'exercise'}
       </button>
     );
@@ -34,7 +36,7 @@ function BackButton() {
 
 export function LessonsOnPage() {
   useEffect(saveOnPageHide, []);
-  useEffect(() => effect(() => void (hasTask.value = lesson.value !== null || exercise.value !== null)), []);
+  useEffect(() => effect(() => noteTaskCard(lesson.value !== null || exercise.value !== null)), []);
   useEffect(followPresenter, []);
   return (
     <>

@@ -1,8 +1,8 @@
 /** Refuses the actions that the current exercise does not allow. */
 import { computed, effect, signal } from '@preact/signals';
 import type { Action } from '../../engine/protocol/protocol';
-import { guard, keepSecret, type Guard } from '../../state/run/limits';
-import { forbids } from '../../state/controls/offers';
+import { guardActions, keepSecret, type Guard } from '../../state/run/limits';
+import { forbidOffers } from '../../state/controls/offers';
 import { actions, changes, frame } from '../../state/run/run';
 import { ms } from '../../ui/format';
 import { ACTIONS } from './actions';
@@ -17,8 +17,8 @@ import { isOnStage, stage } from './stage';
 // Guard the run as soon as it opens: actions taken before the card renders count too.
 effect(() => {
   const at = isOnStage.value ? exercise.value : null;
-  guard.value = at && guardOf(at);
-  forbids.value = at && { action: refusalsIn(at), kinds: (...kinds) => refusalOfKinds(at, kinds) };
+  guardActions(at && guardOf(at));
+  forbidOffers(at && { action: refusalsIn(at), kinds: (...kinds) => refusalOfKinds(at, kinds) });
   if (at && kindOf(at).hasSecretScenario) keepSecret(stage.value);
 });
 

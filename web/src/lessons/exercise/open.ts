@@ -3,7 +3,7 @@ import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { play, playControls } from '../../state/run/run';
 import { OPENING_SPEED } from '../../state/run/play-controls';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';
 import {
@@ -84,7 +84,7 @@ async function openExercise(
   const takesStage = !replaces || isOnStage.peek();
   seenWork.set(at, seen);
   batch(() => {
-    if (!replaces) openDialog.value = null;
+    if (!replaces) closeDialog();
 
     const typed = typedAnswers?.();
     showDraft(at, draft);

@@ -1,7 +1,8 @@
 /** The end of an exercise's card: the name, the buttons, the submitted answer and the verdict. */
 import { capitalized } from '../../engine/words/grammar';
 import type { Judgement } from '../../engine/protocol/exercise-protocol';
-import { focusRequestField, room } from '../../panels/view';
+import { focusRequestField } from '../../panels/layout/request-field';
+import { room } from '../../state/browser/screen-size';
 import { isStorageRefusing } from '../../state/browser/saved-work';
 import { ms } from '../../ui/format';
 import { EvictionNote } from '../../ui/eviction-note';

@@ -5,7 +5,7 @@ import { download, fileName } from '../../ui/download';
 import { dismissBad } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { markDownloaded, objectIn } from '../../state/browser/saved-work';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { storedDraft, workIn } from '../answers/exercise-draft';
 import { profileIdOf } from '../answers/profile-id';
 import { chooseAnswer, namesOtherRule } from '../answers/replace';
@@ -36,7 +36,7 @@ import { withStudentName } from '../answers/student-name';
 export const isUnlocked = (at: CurrentExercise): boolean =>
   kindOf(at).isCheckedByRun === true && !revealed.value;
 
-const SHOW_TASKS = { text: 'Show all tasks', press: () => (openDialog.value = 'lessons') };
+const SHOW_TASKS = { text: 'Show all tasks', press: () => showPlace('lessons') };
 
 /** Judges the attempt on the stage, which keeps it if it is the best so far. Null after an error. */
 async function judgeAttempt(exercise: CurrentExercise): Promise<Answer | null> {

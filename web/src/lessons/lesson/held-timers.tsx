@@ -4,7 +4,7 @@
  */
 import { computed } from '@preact/signals';
 import type { Action } from '../../engine/protocol/protocol';
-import { runNote } from '../../panels/view';
+import { showRunNote } from '../../panels/layout/workbench';
 import { undo } from '../../state/run/moment';
 import { act, actions, frame, lastMove, play } from '../../state/run/run';
 import { lesson as openLesson, step } from '../state/current';
@@ -68,12 +68,11 @@ export function watchHeldTimers(lesson: Lesson): (() => void) | undefined {
     if (move?.by === 'undo' && setsTimeouts(position().actions.at(-1)?.action)) void undoRestOfMove();
   });
 
-  const earlierNote = runNote.peek();
-  runNote.value = TimersNote;
+  const restoreNote = showRunNote(TimersNote);
 
   return () => {
     stopWatching();
-    if (runNote.peek() === TimersNote) runNote.value = earlierNote;
+    restoreNote();
   };
 }
 

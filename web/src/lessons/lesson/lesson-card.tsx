@@ -4,10 +4,11 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../../ui/fields';
 import { ActivityFrame } from '../../site/frame';
-import { lessonHides } from '../../state/run/limits';
+import { hideFromLine } from '../../state/run/limits';
 import { showOnly } from '../../stage/labels/layers';
-import { presenting } from '../../panels/view';
-import { actions, frame, lessonScriptEnd, play, playing } from '../../state/run/run';
+import { presenting } from '../../state/places/presenting';
+import { noteLessonScript } from '../../state/run/run';
+import { actions, frame, play, playing } from '../../state/run/run';
 import { visitCount, goToLesson } from '../state/resume';
 import { beginLesson, leaveLesson, step as at } from '../state/current';
 import { departureOf } from './departure';
@@ -36,10 +37,7 @@ export function LessonCard({ lesson }: { lesson: Lesson }) {
   const hidden = layerWithAnswer(lesson);
   useEffect(() => (isOnStage ? arrangeStage(lesson, hidden) : undefined), [lesson, isOnStage, hidden]);
   const hides = isOnStage ? whatToHide(lesson) : null;
-  useLayoutEffect(() => {
-    lessonHides.value = hides;
-    return () => void (lessonHides.value = null);
-  }, [hides]);
+  useLayoutEffect(() => hideFromLine(hides), [hides]);
   useEffect(() => (isOnStage ? watchHeldTimers(lesson) : undefined), [lesson, isOnStage]);
   useEffect(() => (isOnStage ? offerTaskRequests(lesson) : undefined), [lesson, isOnStage]);
 
@@ -106,7 +104,7 @@ function layerWithAnswer(lesson: Lesson): Question['reveals'] {
 }
 
 /** An open question gets no sentence below the stage, and the step before a question no explanations. */
-function whatToHide(lesson: Lesson): typeof lessonHides.value {
+function whatToHide(lesson: Lesson): 'sentence' | 'reasons' | null {
   const asks = (index: number): boolean => {
     const task = lesson.steps[index]?.task;
     return task !== undefined && 'predict' in task && !isDone(lesson, index);
@@ -118,7 +116,7 @@ function whatToHide(lesson: Lesson): typeof lessonHides.value {
 /** Returns a function that brings back the usual stage. */
 function arrangeStage({ shows, scenario }: Lesson, hidden: Question['reveals']): () => void {
   const { actions: script = [] } = JSON.parse(scenario) as { actions?: { at_ms: number }[] };
-  lessonScriptEnd.value = (script.at(-1)?.at_ms ?? 0) * 1000;
+  const forgetScript = noteLessonScript((script.at(-1)?.at_ms ?? 0) * 1000);
   const showAll = showOnly({
     ...shows,
     layers: shows.layers?.filter((layer) => layer !== hidden),
@@ -126,7 +124,7 @@ function arrangeStage({ shows, scenario }: Lesson, hidden: Question['reveals']):
   });
   return () => {
     showAll();
-    lessonScriptEnd.value = 0;
+    forgetScript();
   };
 }
 

@@ -1,8 +1,8 @@
 /** Presents a lesson: its text stands beside the stage, and a clicker steps through it. */
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { openText } from '../../state/run/open-text';
-import { showGuide, turnLesson, wantsGuide } from '../../panels/presenter/guide';
-import { presenting } from '../../panels/view';
+import { hideGuide, lendClicker, showGuide } from '../../panels/presenter/guide';
+import { presenting } from '../../state/places/presenting';
 import { notifyAboutMoment } from '../../state/run/run';
 import { readOnly } from '../../state/read-only';
 import { beginLesson, lesson, showStep, step } from '../state/current';
@@ -39,10 +39,13 @@ export function followPresenter(): () => void {
       starts.clear();
     }),
     effect(() => {
-      const isOn = presented.value !== null;
-      turnLesson.value = isOn ? turn : null;
-      if (isOn) untracked(showGuide);
-      else wantsGuide.value = false;
+      if (presented.value === null) {
+        hideGuide();
+        return undefined;
+      }
+
+      untracked(showGuide);
+      return lendClicker(turn);
     }),
   ];
   return () => ends.forEach((end) => end());

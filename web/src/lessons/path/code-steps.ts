@@ -6,7 +6,7 @@ import { programs } from '../../panels/programs';
 import { storeCodingLanguage, storedCodingLanguage } from '../../state/learner/coding-language';
 import { readWork } from '../../state/browser/saved-work';
 import { storeAchievement } from '../../state/learner/progress';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog } from '../../ui/dialogs';
 import { leaveActivity } from '../../state/learner/learning';
 import { learnerKey, student } from '../../state/learner/student';
 import { readOnly } from '../../state/read-only';
@@ -42,7 +42,7 @@ export async function openCodeStep(id: string, chosen?: Language): Promise<void>
 
   // An open exercise would keep the address, and a reload would return to it.
   await leaveActivity();
-  openDialog.value = null;
+  closeDialog();
   await workbench.openBundledStep(
     STEPS.find((step) => step.id === id)!,
     language,

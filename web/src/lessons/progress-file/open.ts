@@ -25,7 +25,7 @@ import {
   student,
   textOfSlot,
 } from '../../state/learner/student';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
 import { ORIGINAL_OWNER, ownerIn, studentOf } from '../answers/owner';
@@ -138,7 +138,7 @@ export async function restore({ saved, editor, bundled }: LoadedFile, author: st
 
   // The editor stores code outside `localStorage`, so the task list would not notice a change to it.
   rereadWork();
-  openDialog.value = 'lessons';
+  showPlace('lessons');
   notify(reportOn(saved, hasTwoVersions), 'good');
 }
 

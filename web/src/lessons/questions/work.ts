@@ -2,9 +2,9 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { AnswerKeys, Done } from '../../engine/protocol/exercise-protocol';
 import { openText } from '../../state/run/open-text';
-import { showGuide, turnLesson } from '../../panels/presenter/guide';
-import { presenting } from '../../panels/view';
-import { endsAtQuestions } from '../../state/run/limits';
+import { lendClicker, showGuide } from '../../panels/presenter/guide';
+import { presenting } from '../../state/places/presenting';
+import { endAtQuestions } from '../../state/run/limits';
 import { actions, ask, frame, notifyAboutMoment, pause, play, playing, runsSeen } from '../../state/run/run';
 import { markStart } from '../../state/inquiries/timeline';
 import { readOnly } from '../../state/read-only';
@@ -138,15 +138,15 @@ function present(at: CurrentExercise): () => void {
   showGuide();
   presentItem(at, 0);
 
-  turnLesson.value = async (direction) => {
+  const giveClickerBack = lendClicker(async (direction) => {
     const isShown = shownKeys.peek() !== null;
     if (direction > 0 && !isShown && at.questions?.isPractice) await showAnswer(at);
     else if (direction < 0 && isShown) hideAnswer();
     else presentItem(at, presentedItem.peek() + direction);
-  };
+  });
 
   return () => {
-    turnLesson.value = null;
+    giveClickerBack();
     // The card shows all questions again, and the room must not see all their answers.
     hideAnswer();
   };
@@ -170,7 +170,7 @@ function keepBestRun(at: CurrentExercise): () => void {
 function holdAtStart(at: CurrentExercise, run: number): () => void {
   const last = startOf(at);
   untracked(() => void ask({ type: 'hold', hold: { seed: at.seed, last }, isForOpenRun: true }));
-  endsAtQuestions.value = true;
+  const letRunGoOn = endAtQuestions();
 
   let before = frame.peek();
   const stopWatching = frame.subscribe((shown) => {
@@ -184,7 +184,7 @@ function holdAtStart(at: CurrentExercise, run: number): () => void {
 
   return () => {
     stopWatching();
-    endsAtQuestions.value = false;
+    letRunGoOn();
     if (runsSeen.peek() === run) void ask({ type: 'hold', hold: null, isForOpenRun: true });
   };
 }

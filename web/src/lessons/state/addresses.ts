@@ -9,7 +9,7 @@ import { tasksOf } from '../../site/next-target';
 import { reportActivityOnStage } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import { readOnly } from '../../state/read-only';
-import { openDialog } from '../../ui/dialogs';
+import { showDialog } from '../../ui/dialogs';
 import { awaitsLanguage, openCodeStep } from '../path/code-steps';
 import { resolveExercise } from '../assignment/exercise';
 import { exercise, leaveExercise, leaveLesson, lesson, step } from './current';
@@ -84,7 +84,7 @@ export async function openStep(id: string): Promise<void> {
 
   if (awaitsLanguage.peek() === id) {
     state.stepToOpen.value = id;
-    openDialog.value = 'language';
+    showDialog('language');
   }
 }
 

@@ -3,8 +3,10 @@ import { batch, computed, signal } from '@preact/signals';
 import type { ForWhom, OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { clearForm } from '../../panels/client/next-request';
 import { openText } from '../../state/run/open-text';
-import { openDialog } from '../../ui/dialogs';
-import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
+import { closeAllPanels, hideFrontPanel } from '../../panels/layout/open-panels';
+import { closeWorkbench } from '../../panels/layout/workbench';
+import { closeSettings } from '../../state/places/settings-sheet';
+import { closeDialog } from '../../ui/dialogs';
 import { importOrNotify } from '../../state/browser/parts';
 import { ask, frame, pause, playing, settings, notifyAboutRun, playControls } from '../../state/run/run';
 import { loadLesson, type Lesson } from '../lesson/lesson';
@@ -13,7 +15,7 @@ import type { Owner } from '../../state/learner/student';
 import { ScopedNotices, type notify } from '../../state/browser/notices';
 import type { Frame, Hold } from '../../engine/protocol/protocol';
 import { currentAssignment } from '../../site/assignment';
-import { held } from '../../state/run/limits';
+import { held, noteHold } from '../../state/run/limits';
 import { readOnly } from '../../state/read-only';
 
 export interface CurrentExercise extends OpenExercise {
@@ -68,9 +70,9 @@ export function leaveExercise(): void {
 
 /** Resets the page to what the texts assume: default speeds, an empty request field and no open sheet. */
 export function resetView(): void {
-  view.value = null;
-  workbench.value = null;
-  settingsOpen.value = false;
+  hideFrontPanel();
+  closeWorkbench();
+  closeSettings();
   playControls.leaveToRule();
   clearForm();
 }
@@ -87,7 +89,7 @@ export async function beginLesson(id: string, anew = false): Promise<void> {
     // Only now: until here the old run was still playing, and could mark steps as done again.
     if (anew) startOver(id);
     showLesson(found, 0);
-    openDialog.value = null;
+    closeDialog();
   });
 }
 
@@ -113,7 +115,7 @@ let unlockTask = '';
 /** Stops runs opened from now on at `hold` until the student has done `toDo`. Null lifts the hold. */
 export function holdBack(hold: Hold | null, toDo: string): void {
   unlockTask = toDo;
-  held.value = hold;
+  noteHold(hold);
   void ask({ type: 'hold', hold });
 }
 

@@ -1,9 +1,11 @@
 /** Opens each lesson and exercise where the student left it. */
 import { batch, effect, signal } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { openDialog } from '../../ui/dialogs';
+import { closeAllPanels, hideFrontPanel } from '../../panels/layout/open-panels';
+import { closeWorkbench } from '../../panels/layout/workbench';
+import { presenting } from '../../state/places/presenting';
+import { closeDialog } from '../../ui/dialogs';
 import { openText } from '../../state/run/open-text';
-import { closeAllPanels, presenting, view, workbench } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
 import { actions, frame, type At } from '../../state/run/run';
 import '../answers/autosave';
@@ -46,9 +48,9 @@ export const { visitCount } = readOnly(state);
 
 function showCard(): void {
   batch(() => {
-    openDialog.value = null;
-    view.value = null;
-    workbench.value = null;
+    closeDialog();
+    hideFrontPanel();
+    closeWorkbench();
     state.visitCount.value += 1;
   });
 }

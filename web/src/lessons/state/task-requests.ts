@@ -1,6 +1,6 @@
 /** Makes the stage's Put and Get buttons send what the open task needs. */
 import { computed, effect } from '@preact/signals';
-import { requestsOfTask, type Request } from '../../panels/client/quick-request';
+import { offerRequests, type Request } from '../../panels/client/quick-request';
 import { actions, frame } from '../../state/run/run';
 import { step } from './current';
 import type { Lesson, LessonStep } from '../lesson/lesson';
@@ -24,6 +24,5 @@ export const offerTaskRequests = ({ steps }: Lesson): (() => void) =>
   effect(() => {
     const earlier = steps.slice(0, step.value).flatMap(requestsIn);
     const upToThisStep = steps.slice(0, step.value + 1).flatMap(requestsIn);
-    requestsOfTask.value = upToThisStep.slice(Math.max(earlier.length, sentCount.value));
-    return () => void (requestsOfTask.value = []);
+    return offerRequests(upToThisStep.slice(Math.max(earlier.length, sentCount.value)));
   });

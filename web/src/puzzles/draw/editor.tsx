@@ -1,7 +1,7 @@
 /** Edits the drawn logs: a grid with a cursor, keys for the terms, and the settings of the cursor's replica. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { room } from '../../panels/view';
+import { room } from '../../state/browser/screen-size';
 import { Switch } from '../../ui/fields';
 import { colours } from '../../ui/format';
 import { Icon } from '../../ui/icons';

@@ -1,13 +1,13 @@
 /** Opens the log puzzles from the stage, without loading them beforehand. */
 import { requestPuzzles } from '../../state/places/puzzles';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 
 export function openStageLogs(): void {
   requestPuzzles({ show: 'stage' });
-  openDialog.value = 'puzzles';
+  showPlace('puzzles');
 }
 
 export function openPuzzles(): void {
   requestPuzzles({ show: 'drawing' });
-  openDialog.value = 'puzzles';
+  showPlace('puzzles');
 }

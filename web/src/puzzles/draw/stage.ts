@@ -11,8 +11,8 @@ import {
   termOf,
 } from '../../engine/protocol/packed';
 import { openText } from '../../state/run/open-text';
-import { room } from '../../panels/view';
-import { chosenView } from '../../state/controls/view-choice';
+import { room } from '../../state/browser/screen-size';
+import { chooseView } from '../../state/controls/view-choice';
 import { entry } from '../../state/run/moment';
 import { memberOf } from '../../state/controls/roles';
 import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../../state/run/run';
@@ -76,7 +76,7 @@ export async function showRun(puzzle: Puzzle, run: PuzzleRun, start: Start): Pro
   const to = start === 'from the start' ? 0 : Math.round(run.drawn_at_ms * 1000);
   if (await openText(run.scenario, null, { to })) return;
   close();
-  chosenView.value = 'table';
+  chooseView('table');
   if (start === 'from the start') void beginTour();
   if (start === 'from the logs') play();
   // On a phone, a notice would take the place of the captions.

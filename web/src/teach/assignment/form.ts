@@ -12,6 +12,7 @@ import {
 } from '../../share/assignment';
 import type { UnknownFields } from '../../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { askBeforeLeaving } from '../../state/browser/leaving';
 import { isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
 
 const STORAGE_KEY = 'raft-playground.set-up';
@@ -180,11 +181,7 @@ function load(text: string | null): void {
 computed(storableForm).subscribe(store);
 computed(() => readWork(STORAGE_KEY)).subscribe(load);
 
-if (typeof addEventListener === 'function') {
-  addEventListener('beforeunload', (event) => {
-    if (mustHoldBack(formNow())) event.preventDefault();
-  });
-}
+askBeforeLeaving(() => mustHoldBack(formNow()));
 
 export function isFromEarlierRelease(): boolean {
   const stored = readWork(STORAGE_KEY);

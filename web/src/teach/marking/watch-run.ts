@@ -5,7 +5,7 @@ import { examine } from '../../lessons/exercise/examiner';
 import { openText } from '../../state/run/open-text';
 import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog, openDialog, showPlace } from '../../ui/dialogs';
 import { textOfSubmission } from '../submissions/submissions';
 import { studentNameIn } from '../../lessons/answers/student-name';
 
@@ -29,10 +29,10 @@ export async function watchRun(file: string, exercise: string): Promise<void> {
   const refusal = await openText(opened.scenario, null, { actions, to: micros(opened.startMs ?? 0) });
   if (refusal !== null) return;
 
-  openDialog.value = null;
+  closeDialog();
   play();
   aboutRun.notify(`This is the run that ${studentNameIn(text)} submitted.`, 'info', {
     text: 'Back to grades',
-    press: () => (openDialog.value = 'teach'),
+    press: () => showPlace('teach'),
   });
 }

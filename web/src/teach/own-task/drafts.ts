@@ -1,6 +1,6 @@
 /** The teacher's drafts. Each is stored under its own key after every edit, so starting a task never replaces another. */
 import { batch, computed, signal } from '@preact/signals';
-import { workbench } from '../../panels/view';
+import { closeWorkbench } from '../../panels/layout/workbench';
 import { objectIn } from '../../state/browser/saved-work';
 import { readStorageOnReload, writeStorage } from '../../state/browser/storage';
 import { wellFormed } from '../../ui/format';
@@ -78,7 +78,7 @@ export function openDraft(draft: Draft): void {
 
 /** A draft's answers are not encrypted, so it goes once an assignment has them. */
 export function closeEditor(): void {
-  workbench.value = null;
+  closeWorkbench();
   if (!hasWork(task.peek())) deleteDraft(openId.peek());
 }
 

@@ -10,7 +10,7 @@ import { goTo } from '../../state/run/moment';
 import { notify } from '../../state/browser/notices';
 import { actions, ask, frame, pause, playback } from '../../state/run/run';
 import { FREE_PLAY } from '../../state/run/scenarios';
-import { chosenView, wantedView } from '../../state/controls/view-choice';
+import { chooseView, wantedView } from '../../state/controls/view-choice';
 import { objectIn, type JsonObject } from './json';
 import { task } from './drafts';
 import { endOf, goalOf, startOf, type TaskMoment, type Start } from './task';
@@ -64,7 +64,7 @@ export async function captureStart({ keepsScript = false } = {}): Promise<Start 
 
 /** Opens Play's own cluster, without its scripted requests. */
 export async function openOrdinaryCluster(): Promise<void> {
-  chosenView.value = null;
+  chooseView(null);
   await openText(JSON.stringify({ ...objectIn(FREE_PLAY), about: undefined, actions: [] }), null, { to: 0 });
 }
 

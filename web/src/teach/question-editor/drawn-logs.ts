@@ -7,7 +7,7 @@ import { openText } from '../../state/run/open-text';
 import { writeLogs } from '../../puzzles/logs/solver';
 import type { Puzzle, PuzzleRun } from '../../puzzles/logs/types';
 import { notifyError } from '../../state/browser/notices';
-import { chosenView } from '../../state/controls/view-choice';
+import { chooseView } from '../../state/controls/view-choice';
 import type { DrawnLogs } from '../../state/places/puzzles';
 import type { JsonObject } from '../own-task/json';
 import { logSentence } from './sentences';
@@ -49,7 +49,7 @@ async function figureOf(puzzle: Puzzle): Promise<string | null> {
 async function startAtLogs(run: PuzzleRun): Promise<Start | null> {
   if (await openText(run.scenario, null, { to: microseconds(run.drawn_at_ms) })) return null;
 
-  chosenView.value = 'table';
+  chooseView('table');
   return captureStart();
 }
 
@@ -62,7 +62,7 @@ async function taskToReach(puzzle: Puzzle, run: PuzzleRun): Promise<Task | null>
   const scenario = JSON.parse(run.scenario) as JsonObject;
   const empty = JSON.stringify({ ...scenario, actions: [], captions: [] });
   if (await openText(empty, null, { to: 0 })) return null;
-  chosenView.value = 'table';
+  chooseView('table');
 
   const start = await captureStart();
   if (start === null) return null;

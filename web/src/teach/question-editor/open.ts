@@ -5,13 +5,14 @@ import { beginExercise } from '../../lessons/exercise/open';
 import { runOnScreen, whyNotShareable } from '../../panels/share/on-screen';
 import { openShared } from '../../panels/share/opening';
 import { isOpeningRunUntouched } from '../../panels/page/opening-run';
-import { closeAllPanels, workbench } from '../../panels/view';
+import { closeAllPanels } from '../../panels/layout/open-panels';
+import { workbench, openWorkbench } from '../../panels/layout/workbench';
+import { closeDialog } from '../../ui/dialogs';
 import { activities, leaveActivity } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import type { DrawnLogs } from '../../state/places/puzzles';
 import { notifyAboutRun, runsSeen } from '../../state/run/run';
 import { chooseTeachPart } from '../../state/places/teach-part';
-import { openDialog } from '../../ui/dialogs';
 import { parseExercise } from '../assignment/assignment-files';
 import { keysOf } from '../assignment/keys';
 import { editInForm } from '../write/draft';
@@ -36,7 +37,7 @@ runsSeen.subscribe(() => {
 });
 
 export function showEditor(): void {
-  workbench.value = BENCH;
+  openWorkbench(BENCH);
 }
 
 export async function openEditor(draft: Draft): Promise<void> {
@@ -46,7 +47,7 @@ export async function openEditor(draft: Draft): Promise<void> {
 
   batch(() => {
     closeAllPanels();
-    openDialog.value = null;
+    closeDialog();
     showEditor();
   });
 }

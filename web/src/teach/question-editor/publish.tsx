@@ -5,7 +5,7 @@ import { randomId } from '../../share/assignment-id';
 import { poll } from '../../state/run/poll';
 import { markDownloaded } from '../../state/browser/saved-work';
 import { chooseTeachPart } from '../../state/places/teach-part';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
@@ -56,7 +56,7 @@ async function provedText(of: Task): Promise<string | null> {
 function showAssignment(): void {
   closeEditor();
   chooseTeachPart('set-up');
-  openDialog.value = 'teach';
+  showPlace('teach');
 }
 
 /** Whether each changed question has only better wording, by its ID. */

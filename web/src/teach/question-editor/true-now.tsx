@@ -5,7 +5,7 @@ import { replicaNames } from '../../engine/protocol/packed';
 import { slowFrame } from '../../state/run/paced-frame';
 import { poll } from '../../state/run/poll';
 import { frame, notifyAboutMoment, pause, playing } from '../../state/run/run';
-import { selected } from '../../state/run/selection';
+import { clearSelection, inspectReplica, selected } from '../../state/run/selection';
 import { Segments } from '../../ui/fields';
 import { editItem } from '../own-task/drafts';
 import { tick, trueSentences, type Subject } from './sentences';
@@ -107,7 +107,7 @@ function Sentences({ goal, replicas, at }: { goal: Goal; replicas: number; at: T
           label="Sentences about"
           value={replica ?? CLUSTER}
           options={[CLUSTER, ...replicaNames(replicas)].map((name) => [name, name])}
-          set={(name) => (selected.value = name === CLUSTER ? null : { kind: 'replica', name })}
+          set={(name) => (name === CLUSTER ? clearSelection() : inspectReplica(name))}
         />
       </header>
       {sentences.map((sentence) => (

@@ -8,6 +8,7 @@ import { readAssignmentAndSalt } from '../../share/assignment-link';
 import { isPrivateName, isSaltName, MAX_SALT_LENGTH, spellingFor } from '../../share/salt-spellings';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
+import { askBeforeLeaving } from '../../state/browser/leaving';
 import { download, fileName } from '../../ui/download';
 import { isFilesOnly, setFilesOnly } from './secret-storage';
 import { changeFormSalt, markSaltDownloaded, publishedSalts, saltOf, storeSalt } from './salts';
@@ -111,8 +112,4 @@ export async function keepInFilesOnly(): Promise<void> {
   setFilesOnly(true);
 }
 
-if (typeof addEventListener === 'function') {
-  addEventListener('beforeunload', (event) => {
-    if (isFilesOnly.peek() && unsavedSalts().length > 0) event.preventDefault();
-  });
-}
+askBeforeLeaving(() => isFilesOnly.peek() && unsavedSalts().length > 0);

@@ -7,6 +7,7 @@ import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
 import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 import type { StoredKey } from '../../state/browser/stored-keys';
+import { askBeforeLeaving } from '../../state/browser/leaving';
 
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';
@@ -94,8 +95,4 @@ export function noteStorable(tasks: readonly string[]): void {
 export const mayHaveOpenKeys = (task: string): boolean =>
   task.includes('"sealed"') && !storableTasks.has(task);
 
-if (typeof addEventListener === 'function') {
-  addEventListener('beforeunload', (event) => {
-    if ([...inMemory.peek().values()].some(({ isAtRisk }) => isAtRisk)) event.preventDefault();
-  });
-}
+askBeforeLeaving(() => [...inMemory.peek().values()].some(({ isAtRisk }) => isAtRisk));

@@ -56,6 +56,7 @@ import { bundled, dependsOnSalt, tasksInForm } from '../assignment/set-up';
 import { withZipsApart, withZipsOpened, type DatedFile } from './zipped';
 import { assignmentNamedIn, identityOf, randomId, type AssignmentName } from '../../share/assignment-id';
 import { readOnly } from '../../state/read-only';
+import { askBeforeLeaving } from '../../state/browser/leaving';
 import { browserVersionOf, editAssignment } from '../assignment/assignments';
 import { formNow, idsInForm } from '../assignment/form';
 import type { FeedbackMessage } from '../assignment/form-message';
@@ -182,11 +183,7 @@ let cancelling = new AbortController();
 let submitters: SubmittersByFolder = new Map();
 
 // Students' files are never stored, so a reload would discard them.
-if (typeof addEventListener === 'function') {
-  addEventListener('beforeunload', (event) => {
-    if (submissions.size > 0) event.preventDefault();
-  });
-}
+askBeforeLeaving(() => submissions.size > 0);
 
 /** Loads the WebAssembly core on this thread, because the table calls it synchronously. Returns false if that fails. */
 async function loadCore(): Promise<boolean> {

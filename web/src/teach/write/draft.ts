@@ -7,7 +7,7 @@ import { isObject } from '../../files/json-object';
 import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { beginExercise } from '../../lessons/exercise/open';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 import { download } from '../../ui/download';
 import { markDownloaded, sharedText } from '../../state/browser/saved-work';
 import { settings } from '../../state/run/run';
@@ -145,8 +145,7 @@ async function read(text: string): Promise<void> {
 }
 
 /** Previews the draft on the stage, as a student would practise it. */
-export const tryIt = (): Promise<void> =>
-  beginExercise({ exercise: draft.peek() }, () => (openDialog.value = 'teach'));
+export const tryIt = (): Promise<void> => beginExercise({ exercise: draft.peek() }, () => showPlace('teach'));
 
 export function saveDraft({ id }: Pick<OpenExercise, 'id'>): FeedbackMessage {
   download(`${id}.exercise.json`, 'application/json', draft.peek());

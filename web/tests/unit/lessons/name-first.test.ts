@@ -2,7 +2,6 @@
 import { expect, test, vi } from 'vitest';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
-import { showWork } from '../../../src/lessons/exercise/student-work';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({
@@ -15,7 +14,7 @@ test('the name is asked for first, and changing it after answering needs confirm
   await exercise.beginExercise({ exercise: 'who-wins', key: '0'.repeat(64) });
   const { exercise: at } = await import('../../../src/lessons/state/current');
   const { studentName } = await import('../../../src/lessons/state/current');
-  const { answers, awaitsName, setName } = exercise;
+  const { answers, awaitsName, setName, showWork } = exercise;
   const { pendingName } = await import('../../../src/lessons/answers/people');
   expect(awaitsName(at.value!)).toBe(true);
   await setName('ada');
