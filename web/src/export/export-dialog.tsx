@@ -2,9 +2,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../add-styles';
-import { close, Dialog } from '../ui/dialog';
+import { Dialog } from '../ui/dialog';
 import { runSaved } from '../panels/share/download-run';
-import { showBottomPanel } from '../panels/view';
+import { showBottomPanel } from '../panels/layout/open-panels';
+import { closeDialog } from '../ui/dialogs';
 import css from './export.css?inline';
 import { FilmForm } from './film-form';
 import { saveJournal, SHIVIZ_PATTERN } from './journal';
@@ -72,7 +73,7 @@ const scenario = () =>
 const noRun = (): ExportError => new ExportError('There is no run on the stage now.');
 
 function open(foot: 'history' | 'diagram'): void {
-  close();
+  closeDialog();
   showBottomPanel(foot);
 }
 

@@ -1,18 +1,23 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
-import { openAssignmentTask } from '../../state/places/assignment-task';
+import { expandAssignmentTask, openAssignmentTask } from '../../state/places/assignment-task';
 import { activities } from '../../state/learner/learning';
 import { importOrNotify } from '../../state/browser/parts';
-import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
-import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/places/puzzles';
-import { TEACH_ADDRESSES, teachPart, type TeachPart } from '../../state/places/teach-part';
-import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/what-if';
-import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
+import { filterPractice, practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
+import {
+  puzzleAddress,
+  requestPuzzles,
+  showPuzzleAddress,
+  type PuzzleRequest,
+} from '../../state/places/puzzles';
+import { chooseTeachPart, TEACH_ADDRESSES, teachPart, type TeachPart } from '../../state/places/teach-part';
+import { replicaAddress, rulesAddress, showInPlace, whatIfAddress } from '../../state/places/what-if';
+import { openPlace, showPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../../panels/compare/load';
 import { LINKED_CHAPTERS, openGallery } from '../../panels/gallery/open';
 import { leaveTask } from '../../panels/tasks/leave-task';
 import { debuggerPart, programs } from '../../panels/programs';
-import { workbench } from '../../panels/view';
+import { workbench, closeWorkbench } from '../../panels/layout/workbench';
 
 /** `rest` is what follows the route's name and its dot. A newer navigation aborts `cancel`. */
 type Open = (rest: string, fragment: string, cancel: AbortSignal) => unknown;
@@ -27,7 +32,7 @@ const ROUTES: Record<string, Open> = {
   '#play.': async (tool) => (await importOrNotify(() => import('./stage-tools')))?.openStageTool(tool),
   '#compare': openCompare,
   '#compare.': async (_, link, cancel) => (await comparePanel())?.openCompareLink(link, cancel),
-  '#challenges': () => (openDialog.value = 'practice'),
+  '#challenges': () => showPlace('practice'),
   '#debug': openDebug,
   '#debug.': openDebug,
   '#lesson.': async (target, _, cancel) => (await activitiesUnless(cancel))?.openLesson(target),
@@ -35,11 +40,11 @@ const ROUTES: Record<string, Open> = {
   '#step.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openStep(id),
   '#course.': async (_, link) =>
     (await importOrNotify(() => import('../../panels/tasks/assignment')))?.openAssignmentLink(link),
-  '#gallery': () => (openDialog.value = 'gallery'),
+  '#gallery': () => showPlace('gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
   '#scenario.': async (id, _, cancel) =>
     (await importOrNotify(() => import('./bundled-link')))?.openBundled(id, cancel),
-  '#course-tests': () => (openDialog.value = 'grader'),
+  '#course-tests': () => showPlace('grader'),
   '#puzzles': (_, link) => openPuzzles(link, { show: 'drawing' }),
   '#puzzle.': (_, link) => openPuzzles(link, { show: 'link', fragment: link }),
   '#practice': openPractice,
@@ -97,12 +102,12 @@ async function activitiesUnless(cancel: AbortSignal): ReturnType<typeof activiti
 }
 
 function openLearn(task: string): void {
-  openAssignmentTask.value = task || null;
-  openDialog.value = 'lessons';
+  expandAssignmentTask(task || null);
+  showPlace('lessons');
 }
 
 async function openFreePlay(): Promise<void> {
-  if (workbench.peek()?.isDebug || workbench.peek()?.hidesStage?.()) workbench.value = null;
+  if (workbench.peek()?.isDebug || workbench.peek()?.hidesStage?.()) closeWorkbench();
   await leaveTask();
 }
 
@@ -118,7 +123,7 @@ async function openLogs(): Promise<void> {
 
 async function openDebug(choice: string): Promise<void> {
   if (choice !== 'program' && choice !== 'go') {
-    openDialog.value = 'debug';
+    showPlace('debug');
     return;
   }
 
@@ -128,9 +133,9 @@ async function openDebug(choice: string): Promise<void> {
 }
 
 function openPuzzles(address: string, request: PuzzleRequest): void {
-  puzzleAddress.value = address;
-  puzzleRequest.value = request;
-  openDialog.value = 'puzzles';
+  showPuzzleAddress(address);
+  requestPuzzles(request);
+  showPlace('puzzles');
 }
 
 function openPractice(wanted: string, address: string): void {
@@ -139,27 +144,27 @@ function openPractice(wanted: string, address: string): void {
 }
 
 function listWhatIfQuestions(): void {
-  practiceFilter.value = WHAT_IF_QUESTIONS;
-  openDialog.value = 'practice';
+  filterPractice(WHAT_IF_QUESTIONS);
+  showPlace('practice');
 }
 
 function openWhatIf(_: string, address: string): void {
-  whatIfAddress.value = address;
-  openDialog.value = 'what-if';
+  showInPlace('whatIf', address);
+  showPlace('what-if');
 }
 
 function openReplica(_: string, address: string): void {
-  replicaAddress.value = address;
-  openDialog.value = 'replica';
+  showInPlace('replica', address);
+  showPlace('replica');
 }
 
 function openRules(_: string, address: string): void {
-  rulesAddress.value = address;
-  openDialog.value = 'rules';
+  showInPlace('rules', address);
+  showPlace('rules');
 }
 
 function openTeach(wanted: string): void {
   const parts = Object.keys(TEACH_ADDRESSES) as TeachPart[];
-  teachPart.value = parts.find((part) => TEACH_ADDRESSES[part] === `#teach.${wanted}`) ?? null;
-  openDialog.value = 'teach';
+  chooseTeachPart(parts.find((part) => TEACH_ADDRESSES[part] === `#teach.${wanted}`) ?? null);
+  showPlace('teach');
 }

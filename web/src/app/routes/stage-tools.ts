@@ -1,10 +1,11 @@
 /** Opens `#play.TOOL`, with which the search links to a tool of the current run. */
 import type { StageTool } from '../../site/destinations';
 import { notify } from '../../state/browser/notices';
-import { editRegions } from '../../state/places/region-editor';
+import { showBottomPanel, bringToFront } from '../../panels/layout/open-panels';
+import { focusRequestField } from '../../panels/layout/request-field';
+import { editRegions, showSettings } from '../../state/places/settings-sheet';
+import { showDialog } from '../../ui/dialogs';
 import { can } from '../../state/run/run';
-import { openDialog } from '../../ui/dialogs';
-import { focusRequestField, showBottomPanel, showSettings, view } from '../../panels/view';
 
 interface Opener {
   /** What the run must offer. A program's run or a playback has fewer tools. */
@@ -16,14 +17,14 @@ const OPENERS: Record<StageTool, Opener> = {
   settings: { needs: 'tune', open: showSettings },
   regions: { needs: 'tune', open: editRegions },
   client: { needs: 'request', open: () => focusRequestField({}) },
-  partition: { needs: 'heal', open: () => (openDialog.value = 'groups') },
-  members: { needs: 'configure', open: () => (openDialog.value = 'members') },
-  events: { open: () => (view.value = 'events') },
+  partition: { needs: 'heal', open: () => showDialog('groups') },
+  members: { needs: 'configure', open: () => showDialog('members') },
+  events: { open: () => bringToFront('events') },
   diagram: { open: () => showBottomPanel('diagram') },
   history: { open: () => showBottomPanel('history') },
-  share: { needs: 'share', open: () => (openDialog.value = 'share') },
-  export: { needs: 'export', open: () => (openDialog.value = 'export') },
-  shortcuts: { open: () => (openDialog.value = 'help') },
+  share: { needs: 'share', open: () => showDialog('share') },
+  export: { needs: 'export', open: () => showDialog('export') },
+  shortcuts: { open: () => showDialog('help') },
 };
 
 export function openStageTool(name: string): void {

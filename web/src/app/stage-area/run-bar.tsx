@@ -1,6 +1,6 @@
 /** The row above the stage: the run's name, and the tools that work on this run. */
 import { openPlace, toggleDialog, type DialogName } from '../../ui/dialogs';
-import { showsChart } from '../../panels/view';
+import { showsChart } from '../../panels/timeline/chart/on-screen';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { Menu, type Item } from '../../ui/menu';

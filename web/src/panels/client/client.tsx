@@ -3,7 +3,8 @@ import { addStyles } from '../../add-styles';
 import { can, hasOwnMachine, playback } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
-import { openDialog } from '../../ui/dialogs';
+import { showDialog } from '../../ui/dialogs';
+import { historyName, showBottomPanel } from '../layout/open-panels';
 import { onDemand } from '../../ui/on-demand';
 import { LatestAnswers } from './answers';
 import css from './client.css?inline';
@@ -11,7 +12,6 @@ import { CommandField } from './command-field';
 import { WorkloadFields } from '../controls/workload-fields';
 import { OperatorMenu } from '../members/operator-menu';
 import { ProgramForm } from './program-form';
-import { historyName, showBottomPanel } from '../view';
 
 addStyles(css);
 
@@ -28,11 +28,7 @@ export function ClientPanel() {
       <div class="answers-head">
         <h2 class="eyebrow">Answers</h2>
         {!embedded && !playback.value && !hasOwnMachine.value && (
-          <button
-            class="go"
-            title="Compare all replicas' stores"
-            onClick={() => (openDialog.value = 'state')}
-          >
+          <button class="go" title="Compare all replicas' stores" onClick={() => showDialog('state')}>
             All stores
           </button>
         )}

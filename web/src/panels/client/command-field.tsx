@@ -7,7 +7,7 @@ import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
 import { line, ownKey, useAsked } from './next-request';
-import { room } from '../view';
+import { room } from '../../state/browser/screen-size';
 import { examplePut, examples } from './examples';
 import css from './command-field.css?inline';
 import { hasSeveralLines, ONE_AT_A_TIME } from '../../engine/words/request-habits';

@@ -1,7 +1,7 @@
 /** What a person has entered for the next request. It outlasts the field or the form that shows it. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { asked, type Asked } from '../view';
+import { asked, type Asked, noteFieldReady } from '../layout/request-field';
 
 /** The text of the request field, and the key of the last line that it sent. */
 export const line = signal('');
@@ -24,14 +24,14 @@ export function clearForm(): void {
   value.value = '1';
 }
 
-/** Handles each call of `ask` once, also one from before the component had loaded. */
+/** Handles each call of `focusRequestField` once, also one from before the component had loaded. */
 export function useAsked(handle: (what: Asked) => void): void {
   const what = asked.value;
 
   // A layout effect, so that the very next keystroke lands in the field.
   useLayoutEffect(() => {
     if (!what) return;
-    asked.value = null;
+    noteFieldReady();
     handle(what);
   }, [what]);
 }

@@ -6,10 +6,10 @@ import { importOrNotify } from '../../state/browser/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
-import { openDialog } from '../../ui/dialogs';
+import { hasTask } from '../../state/places/activity-card';
+import { showDialog } from '../../ui/dialogs';
 import { sendRequest, type Request } from './quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
-import { hasTask } from '../view';
 import { asksForAllKeys } from '../../engine/words/request-habits';
 import { parseRequest, splitPrefix } from '../../engine/words/parse-request';
 
@@ -31,7 +31,7 @@ export function nextClient(): string | undefined {
 export async function sendLine(line: string): Promise<Request | Refusal> {
   // An embed has no table of stores.
   if (asksForAllKeys(splitPrefix(line).command) && !embedded) {
-    const remedy = { text: 'All stores', press: () => void (openDialog.value = 'state') };
+    const remedy = { text: 'All stores', press: () => showDialog('state') };
     return { text: 'No request lists the keys, but a table shows them all.', remedy };
   }
 

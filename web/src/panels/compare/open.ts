@@ -7,7 +7,10 @@ import { notifyError } from '../../state/browser/notices';
 import { changes, runsSeen } from '../../state/run/run';
 import type { Experiment } from '../../state/run/scenario-list';
 import { openText } from '../../state/run/open-text';
-import { closeAllPanels, hasTask, room, workbench } from '../view';
+import { room } from '../../state/browser/screen-size';
+import { hasTask } from '../../state/places/activity-card';
+import { closeAllPanels } from '../layout/open-panels';
+import { workbench, openWorkbench, closeWorkbench } from '../layout/workbench';
 import { fragmentNow } from './export';
 import { Panel } from './panel';
 import { isWatching, standIn, takeFromStage, VARIANT } from './stage';
@@ -23,7 +26,7 @@ let runAtClose = 0;
 function show(): void {
   // A smaller page has room for one panel only.
   if (room.peek() !== 'wide') closeAllPanels();
-  if (!isOpen.peek()) workbench.value = { name: 'Compare', Panel, address: '#compare' };
+  if (!isOpen.peek()) openWorkbench({ name: 'Compare', Panel, address: '#compare' });
 }
 
 export async function compareStage(): Promise<void> {
@@ -82,7 +85,7 @@ isOpen.subscribe((open) => {
 });
 
 hasTask.subscribe((has) => {
-  if (has && isOpen.peek()) workbench.value = null;
+  if (has && isOpen.peek()) closeWorkbench();
 });
 
 // Follow what the reader does in the original run.
@@ -99,7 +102,7 @@ effect(() => {
 
   let isCurrent = true;
   void fragmentNow().then((fragment) => {
-    if (isCurrent) workbench.value = { ...workbench.peek()!, address: fragment ?? '#compare' };
+    if (isCurrent) openWorkbench({ ...workbench.peek()!, address: fragment ?? '#compare' });
   });
   return () => void (isCurrent = false);
 });

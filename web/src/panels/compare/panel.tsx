@@ -9,7 +9,7 @@ import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { Select } from '../../ui/select';
 import { runHistory } from '../share/address';
-import { workbench } from '../view';
+import { closeWorkbench } from '../layout/workbench';
 import benchCss from '../page/workbench.css?inline';
 import { Chart } from './chart';
 import css from './compare.css?inline';
@@ -38,7 +38,7 @@ const SHOWN_ACTIONS = 3;
 const EXPERIMENTS = scenarios.filter(({ compare, unlisted }) => compare !== undefined && !unlisted);
 
 function close(): void {
-  workbench.value = null;
+  closeWorkbench();
   document.getElementById('stage')?.focus();
 }
 

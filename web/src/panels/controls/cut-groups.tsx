@@ -4,10 +4,11 @@ import { replicaNames } from '../../engine/protocol/packed';
 import { majority } from '../../state/controls/roles';
 import { act } from '../../state/run/run';
 import { crossing, type Direction } from './crossing';
-import { close, Dialog } from '../../ui/dialog';
+import { Dialog } from '../../ui/dialog';
 import { Segments } from '../../ui/fields';
 import { EachReplica } from './each-replica';
 import { replicas } from '../../state/run/paced-frame';
+import { closeDialog } from '../../ui/dialogs';
 
 type Side = 'A' | 'B' | 'out';
 
@@ -25,7 +26,7 @@ export function CutGroups() {
   const cut = async (): Promise<void> => {
     const why = await act({ do: 'cut', links });
     if (why) refused.value = why.message;
-    else close();
+    else closeDialog();
   };
   return (
     <Dialog title="Partition the network">
@@ -69,7 +70,7 @@ export function CutGroups() {
           <span class="quiet-text">
             {links.length === 0 ? 'Each group needs at least one replica.' : `${links.length} directed links`}
           </span>
-          <button type="button" onClick={close}>
+          <button type="button" onClick={closeDialog}>
             Cancel
           </button>
           <button class="primary" type="submit" disabled={links.length === 0}>

@@ -1,7 +1,7 @@
 /**
  * The events in the list: the newest ones, or older ones that the user scrolled back to.
  *
- * Setting `eventFilter` is the request. The engine responds with an `eventList` in a later frame, which `merge` puts
+ * `watchEvents` is the request. The engine responds with an `eventList` in a later frame, which `merge` puts
  * into `held`. While `following` is on, each response replaces the list. `events.tsx` turns it off when the user
  * leaves the list's end. `readBack` then asks for older events, which are added at the front.
  */
@@ -9,7 +9,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { EventKind, EventView } from '../../engine/protocol/protocol';
 import { changedFrame } from '../../state/run/paced-frame';
 import { runsSeen } from '../../state/run/run';
-import { eventFilter, type EventFilter } from '../../state/run/selection';
+import { stopWatchingEvents, watchEvents, type EventFilter } from '../../state/run/selection';
 
 /** Events fetched per request. */
 const WINDOW = 40;
@@ -120,7 +120,7 @@ export function syncEvents(): () => void {
   const disposers = [
     effect(() => {
       startOver(`${run.value}.${who.value}.${kind.value}`);
-      eventFilter.value = filter();
+      watchEvents(filter());
     }),
     effect(() => {
       const { eventList: arrived, events: eventCount = 0 } = changedFrame.value ?? {};
@@ -133,6 +133,6 @@ export function syncEvents(): () => void {
   return () => {
     for (const dispose of disposers) dispose();
     // Fetch nothing while the panel is closed.
-    eventFilter.value = { count: 0 };
+    stopWatchingEvents();
   };
 }

@@ -6,7 +6,7 @@ import { inFlight, replicaNames, sentWith } from '../../engine/protocol/packed';
 import type { EventKind, EventView } from '../../engine/protocol/protocol';
 import { replicas } from '../../state/run/paced-frame';
 import { frame, shownName } from '../../state/run/run';
-import { hovered, question, selected, type Hover, type Pick } from '../../state/run/selection';
+import { askWhy, hover, inspect, type Hover, type Pick } from '../../state/run/selection';
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from '../../ui/select';
 import { follow, following, isFullOfRepeats, syncEvents, kind, readBack, rows, who } from './event-window';
@@ -65,8 +65,8 @@ function picked(event: EventView): Pick {
 /** Selects the event's subject, and opens its explanation if it has one. */
 function choose(event: EventView): void {
   batch(() => {
-    selected.value = picked(event);
-    if (event.explained) question.value = { about: 'event', event: event.number };
+    inspect(picked(event));
+    if (event.explained) askWhy({ about: 'event', event: event.number });
   });
 }
 
@@ -113,7 +113,7 @@ function List() {
 
   const point = (event: EventView | undefined): void => {
     active.value = event?.number ?? null;
-    hovered.value = event ? marked(event) : null;
+    hover(event ? marked(event) : null);
   };
 
   const keys = (e: KeyboardEvent): void => {

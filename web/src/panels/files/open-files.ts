@@ -11,9 +11,9 @@ import { isTestFile } from '../../files/test-file';
 import { dismiss, dismissBad, notices, notify } from '../../state/browser/notices';
 import { storeTest, nameOfPasted } from '../../state/learner/own-tests';
 import { importOrNotify } from '../../state/browser/parts';
-import { filesForTeach } from '../../state/places/teach-part';
+import { passFilesToTeach } from '../../state/places/teach-part';
 import { runsSeen } from '../../state/run/run';
-import { openDialog, openPlace } from '../../ui/dialogs';
+import { closeDialog, openPlace, showPlace } from '../../ui/dialogs';
 import { openAssignmentFile, openExerciseFile } from '../tasks/assignment';
 import { LARGEST, openText } from '../../state/run/open-text';
 import { openProgress } from '../../state/learner/progress-file';
@@ -71,7 +71,7 @@ async function withProgressOpened(files: readonly File[]): Promise<File[]> {
 
 /** A place such as Learn would hide what has opened. */
 function revealIf(hasOpened: boolean): boolean {
-  if (hasOpened && openPlace.peek() !== null) openDialog.value = null;
+  if (hasOpened && openPlace.peek() !== null) closeDialog();
   return hasOpened;
 }
 
@@ -79,8 +79,8 @@ function revealIf(hasOpened: boolean): boolean {
 function tookSalt(files: readonly File[]): boolean {
   if (!files.some(({ name }) => isSaltName(name) || isPrivateName(name))) return false;
 
-  filesForTeach.value = files;
-  openDialog.value = 'teach';
+  passFilesToTeach(files);
+  showPlace('teach');
   return true;
 }
 

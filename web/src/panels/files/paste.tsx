@@ -1,20 +1,21 @@
 import { useState } from 'preact/hooks';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { dismissBad } from '../../state/browser/notices';
-import { close, Dialog } from '../../ui/dialog';
+import { Dialog } from '../../ui/dialog';
 import { isFromElsewhere, openOwn, openPasted } from './open-files';
+import { closeDialog } from '../../ui/dialogs';
 
 export function PasteDialog() {
   const [text, setText] = useState('');
   const [why, setWhy] = useState<BadInput | null>(null);
   const take = async (): Promise<void> => {
     if (isFromElsewhere(text)) {
-      close();
+      closeDialog();
       return openPasted(text);
     }
     const refused = await openOwn(text);
     setWhy(refused);
-    if (!refused) close();
+    if (!refused) closeDialog();
     // The error already appears below the text.
     else if (refused.place !== 'engine') dismissBad();
   };
@@ -44,7 +45,7 @@ export function PasteDialog() {
           {why ? `${why.place}: ${why.message}` : ''}
         </p>
         <div class="dialog-end">
-          <button type="button" onClick={close}>
+          <button type="button" onClick={closeDialog}>
             Cancel
           </button>
           <button class="primary" type="submit" disabled={text.trim() === ''}>

@@ -4,20 +4,22 @@ import { useEffect, useRef } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
 import {
   cancel,
+  chooseWay,
   found,
   goOn,
+  inquire,
   lookedFor,
   looking,
   runUntil,
   typed,
+  typeSearch,
   way,
   wrong,
-  inquire,
 } from '../../state/inquiries/find';
 import { expressions, syncValues, watchExpression } from '../../state/inquiries/values';
 import { addStyles } from '../../add-styles';
 import { Builder } from '../expression/builder';
-import { closeBottomPanel, areBottomPanelsRestored } from '../view';
+import { closeBottomPanel, areBottomPanelsRestored } from '../layout/open-panels';
 import { Segments } from '../../ui/fields';
 import { ms } from '../../ui/format';
 import { Icon } from '../../ui/icons';
@@ -59,10 +61,7 @@ export function Find() {
             ['words', 'Event text'],
             ['predicate', 'Predicate'],
           ]}
-          set={(v) => {
-            way.value = v;
-            wrong.value = null;
-          }}
+          set={chooseWay}
         />
         <ManualLink topic="predicates" />
         <button
@@ -81,14 +80,7 @@ export function Find() {
       {way.value === 'predicate' && wrong.value !== null ? <OrWords said={said} /> : null}
       {way.value === 'words' && LIKE_PREDICATE.test(typed.value) ? <OrPredicate said={said} /> : null}
       {way.value === 'predicate' ? (
-        <Builder
-          text={typed.value}
-          names={replicaNames(replicas.value)}
-          set={(text) => {
-            typed.value = text;
-            wrong.value = null;
-          }}
-        />
+        <Builder text={typed.value} names={replicaNames(replicas.value)} set={typeSearch} />
       ) : null}
       <div class="find-lists">
         <Moments said={said.value} />
@@ -122,7 +114,7 @@ function OrWords({ said }: { said: FeedbackSignal }) {
       <button
         class="go"
         onClick={() => {
-          way.value = 'words';
+          chooseWay('words');
           void goFurther(said);
         }}
       >
@@ -141,7 +133,7 @@ function OrPredicate({ said }: { said: FeedbackSignal }) {
       <button
         class="go"
         onClick={() => {
-          way.value = 'predicate';
+          chooseWay('predicate');
           void goFurther(said);
         }}
       >
@@ -206,10 +198,7 @@ function Field({ next }: { next(): void }) {
       value={typed.value}
       error={wrong.value}
       complete={predicates ? complete : null}
-      set={(text) => {
-        typed.value = text;
-        wrong.value = null;
-      }}
+      set={typeSearch}
       entered={(withShift) => {
         if (withShift) void goOn(true);
         else next();

@@ -5,7 +5,7 @@ import { addStyles } from '../../add-styles';
 import type { Activity } from '../../site/activity';
 import { ActivityFacts, Card, CardGroup } from '../../site/cards';
 import { scenario, type Bundled } from '../../state/run/scenario-list';
-import { close } from '../../ui/dialog';
+import { closeDialog } from '../../ui/dialogs';
 import { plural } from '../../ui/format';
 import { CS3700_TESTS, cs3700TestsMatching, Cs3700TestList, OwnFile } from './scenario-list';
 import { pictureOf, sectionsMatching } from './entries';
@@ -22,7 +22,7 @@ addStyles(css);
 /** What the arrow keys move between. */
 const CARDS = 'section :is(.site-card, button)';
 
-const visit = (bundled: Bundled): void => void openAtStart(bundled, close);
+const visit = (bundled: Bundled): void => void openAtStart(bundled, closeDialog);
 
 export function Gallery() {
   const typed = useSignal('');

@@ -1,5 +1,5 @@
 /** Opens the gallery from other dialogs, without loading it beforehand. */
-import { openDialog } from '../../ui/dialogs';
+import { showPlace } from '../../ui/dialogs';
 
 export const REAL_BUGS = 'Bugs that really happened';
 
@@ -13,7 +13,7 @@ let wanted: string | undefined;
 
 export function openGallery(chapter?: string): void {
   wanted = chapter;
-  openDialog.value = 'gallery';
+  showPlace('gallery');
 }
 
 /** The chapter to open at. It counts once, so that `Q` opens the gallery at its top again. */

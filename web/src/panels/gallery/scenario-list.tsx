@@ -4,7 +4,7 @@ import type { Bundled } from '../../state/run/scenario-list';
 import { ownTests } from '../../state/learner/own-tests';
 import { importOrNotify } from '../../state/browser/parts';
 import { bundledScenarios } from '../../state/run/scenarios';
-import { openDialog } from '../../ui/dialogs';
+import { showDialog, closeDialog } from '../../ui/dialogs';
 import { title as current, openText } from '../../state/run/open-text';
 
 export const CS3700_TESTS = 'Course tests';
@@ -59,20 +59,20 @@ export function OwnFile() {
       <button
         title="You can also drop a file anywhere on the page"
         onClick={() => {
-          openDialog.value = null;
+          closeDialog();
           pickFile();
         }}
       >
         Open file…
       </button>
-      <button onClick={() => (openDialog.value = 'paste')}>Paste…</button>
+      <button onClick={() => showDialog('paste')}>Paste…</button>
     </>
   );
 }
 
 async function openFetched(load: () => Promise<string>, title: string): Promise<void> {
   const text = await importOrNotify(load);
-  openDialog.value = null;
+  closeDialog();
   if (text !== null) await openText(text, title);
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import {
   cancel,
   choose,
+  chooseSeeds,
   groups,
   MAX_SEEDS,
   prepare,
@@ -23,7 +24,7 @@ import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { room } from '../view';
+import { room } from '../../state/browser/screen-size';
 import { Cards } from './cards';
 import css from './grader.css?inline';
 import { addFiles, dismissUndo, refused, taken } from './own-files';
@@ -76,16 +77,7 @@ function Controls() {
         <Icon name="play" />
         Run all
       </button>
-      <NumberField
-        label="Seeds"
-        value={seeds.value}
-        min={1}
-        max={MAX_SEEDS}
-        whole
-        set={(n) => {
-          seeds.value = n;
-        }}
-      />
+      <NumberField label="Seeds" value={seeds.value} min={1} max={MAX_SEEDS} whole set={chooseSeeds} />
       <Select
         label="Replicas"
         value={profile.value}

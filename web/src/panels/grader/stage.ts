@@ -4,7 +4,7 @@ import { goTo, jump } from '../../state/run/moment';
 import { frame, notifyAboutRun, playControls } from '../../state/run/run';
 import type { Finding } from '../../grading/tally';
 import { GRADER_SPEED } from '../../state/run/play-controls';
-import { openDialog } from '../../ui/dialogs';
+import { showPlace, closeDialog } from '../../ui/dialogs';
 import { ms } from '../../ui/format';
 import { openText } from '../../state/run/open-text';
 
@@ -16,7 +16,7 @@ export async function openFinding(test: Cs3700Test, { seed, at, reasons }: Findi
   if (!opened) return;
   const when = at === null ? '' : `, at ${ms(at)} ms`;
   // A notice with a button stays open while the user looks for the cause.
-  const back = { text: 'Back to the tests', press: () => (openDialog.value = 'grader') };
+  const back = { text: 'Back to the tests', press: () => showPlace('grader') };
   notifyAboutRun(`${test.name}, seed ${seed}${when}: ${reasons.join('; ')}`, back);
 }
 
@@ -27,7 +27,7 @@ export async function openSeed(test: Cs3700Test, seed: number, to?: number): Pro
   playControls.fix(GRADER_SPEED);
   const why = await openText(text, test.name, to === undefined ? {} : { to });
   if (why) return false;
-  openDialog.value = null;
+  closeDialog();
   if (to === undefined) {
     // The first commit is the leader's no-op.
     if ((await jump('commit')) && (await jump('commit'))) {

@@ -4,7 +4,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { goTo } from '../../state/run/moment';
 import { past } from '../../state/inquiries/recording';
-import { hovered } from '../../state/run/selection';
+import { hover } from '../../state/run/selection';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/run/paced-frame';
 import { barHeight, SMALLEST } from './bar-size';
@@ -96,7 +96,7 @@ export function Chart({ axis, rows }: ChartParts) {
         const bar = event ? barOf(event) : null;
         if (bar?.operation === pointed.peek()?.operation) return;
         pointed.value = bar;
-        hovered.value = bar && pointedAt(bar.operation);
+        hover(bar && pointedAt(bar.operation));
       },
       click: (event) => {
         const bar = barOf(event);

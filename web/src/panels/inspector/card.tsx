@@ -3,7 +3,7 @@ import { changedFrame } from '../../state/run/paced-frame';
 import { selected } from '../../state/run/selection';
 import { addStyles } from '../../add-styles';
 import { Answers } from '../client/answers';
-import { focusRequestField } from '../view';
+import { focusRequestField } from '../layout/request-field';
 import { CardHead } from './parts';
 import { EntryCard } from './entry';
 import { MessageCard } from './message';

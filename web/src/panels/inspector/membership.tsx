@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { isLeader, replicaNames, rowOf } from '../../engine/protocol/packed';
 import { currentPartOf, wantedPartOf, type MemberRole } from '../../state/controls/members';
 import type { Member } from '../../state/controls/roles';
-import { openDialog } from '../../ui/dialogs';
+import { showDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';
 import { changedFrame, replicas } from '../../state/run/paced-frame';
 import { take, type Offer } from '../../state/controls/offers';
@@ -59,7 +59,7 @@ export function Membership({ name, is }: { name: string; is: Member }) {
             }}
           />
         ) : (
-          <button onClick={() => (openDialog.value = 'members')}>Change members…</button>
+          <button onClick={() => showDialog('members')}>Change members…</button>
         )}
         {leaders.length > 1 ? (
           <Select

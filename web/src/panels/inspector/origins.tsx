@@ -4,7 +4,7 @@ import { historyOfCell, originOfSend, type CellChange, type Origin } from '../..
 import type { Player } from '../../engine/playback/player';
 import { actions, playback } from '../../state/run/run';
 import { exactMs, placeName } from '../../ui/format';
-import { placeLink } from '../view';
+import { placeLink } from '../layout/workbench';
 import { recordedCode } from './recorded-code';
 
 /** A link if the program is on the stage. Among playback files, only a recorded test has code to open. */

@@ -1,6 +1,6 @@
 /** Components shared by the inspector's overview and cards. */
 import type { ComponentChildren } from 'preact';
-import { selected, type Pick } from '../../state/run/selection';
+import { clearSelection, inspect, type Pick } from '../../state/run/selection';
 import { isOffered, take, whyNot, type Offer } from '../../state/controls/offers';
 import { shownName } from '../../state/run/run';
 import { colours } from '../../ui/format';
@@ -23,7 +23,7 @@ export function Facts({ rows }: { rows: [string, ComponentChildren][] }) {
 
 export function Go({ to, children }: { to: NonNullable<Pick>; children: ComponentChildren }) {
   return (
-    <button class="go" onClick={() => (selected.value = to)}>
+    <button class="go" onClick={() => inspect(to)}>
       {children}
     </button>
   );
@@ -67,7 +67,7 @@ export function CardHead({ what, children }: { what: string; children: Component
     <header class="card-head">
       <div>
         <p class="eyebrow">{what}</p>
-        <button class="go" title="Show the whole cluster (Esc)" onClick={() => (selected.value = null)}>
+        <button class="go" title="Show the whole cluster (Esc)" onClick={() => clearSelection()}>
           Deselect
         </button>
       </div>

@@ -2,7 +2,7 @@ import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/pro
 import { REPLICA, type ReplicaView } from '../../engine/protocol/protocol';
 import { memberOf } from '../../state/controls/roles';
 import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
-import { focusRequestField } from '../view';
+import { focusRequestField } from '../layout/request-field';
 import { count, exactMs, plural } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
 import { changedFrame } from '../../state/run/paced-frame';

@@ -14,7 +14,7 @@ import { withQuotedCode } from '../../ui/code-spans';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { closeBottomPanel } from '../view';
+import { closeBottomPanel } from '../layout/open-panels';
 import css from './machine.css?inline';
 import { differingPart, positionsOf } from './rows';
 

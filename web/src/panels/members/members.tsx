@@ -13,9 +13,10 @@ import {
 import { majority } from '../../state/controls/roles';
 import { rulesOff } from '../../state/controls/rules-off';
 import { hidesRules, playback, scenarioText, settings } from '../../state/run/run';
-import { close, Dialog } from '../../ui/dialog';
+import { Dialog } from '../../ui/dialog';
 import { addReplica } from './add-member';
-import { hasTask } from '../view';
+import { hasTask } from '../../state/places/activity-card';
+import { closeDialog } from '../../ui/dialogs';
 import { EachReplica } from '../controls/each-replica';
 import { Select } from '../../ui/select';
 import { changedFrame, replicas } from '../../state/run/paced-frame';
@@ -69,7 +70,7 @@ export function Members() {
     isSending.value = true;
     refusal.value = await how({ ...(changed > 0 && { edit: chosen.peek() }), ask: asked.peek() });
     isSending.value = false;
-    if (refusal.peek() === null) close();
+    if (refusal.peek() === null) closeDialog();
   }
 
   return (
@@ -78,7 +79,7 @@ export function Members() {
         onSubmit={(e) => {
           e.preventDefault();
           if (changed > 0 || asked.peek()) void send(changeMembers);
-          else close();
+          else closeDialog();
         }}
       >
         <p class="quiet-text">
@@ -114,7 +115,7 @@ export function Members() {
           <span class="quiet-text">
             {obstacle ?? `Quorum: ${majority(voters.length, rulesOff.value)} of ${voters.length}`}
           </span>
-          <button type="button" onClick={close}>
+          <button type="button" onClick={closeDialog}>
             Cancel
           </button>
           <button class="primary" type="submit" disabled={obstacle !== null}>

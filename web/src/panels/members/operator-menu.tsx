@@ -5,7 +5,7 @@ import { changedFrame } from '../../state/run/paced-frame';
 import { take } from '../../state/controls/offers';
 import { memberOf } from '../../state/controls/roles';
 import { shownName } from '../../state/run/run';
-import { openDialog } from '../../ui/dialogs';
+import { showDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
 import { Menu } from '../../ui/menu';
 
@@ -34,7 +34,7 @@ export function OperatorMenu() {
         items('transfer', 'Transfer leadership to', 'voter'),
         items('add', 'Add', 'outside', 'learner'),
         items('remove', 'Remove', 'leader', 'voter', 'learner'),
-        [{ text: 'Change members…', shortcut: 'M', run: () => (openDialog.value = 'members') }],
+        [{ text: 'Change members…', shortcut: 'M', run: () => showDialog('members') }],
       ]}
     >
       <Icon name="leader" />

@@ -5,7 +5,7 @@ import { settings } from '../../state/run/run';
 import { addStyles } from '../../add-styles';
 import css from './chart-controls.css?inline';
 import { download, renderPng, fileName, type Document } from '../../ui/download';
-import { closeBottomPanel } from '../view';
+import { closeBottomPanel } from '../layout/open-panels';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { title } from '../../state/run/open-text';

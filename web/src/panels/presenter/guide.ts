@@ -1,7 +1,8 @@
 /** The single panel beside the stage in presenter mode. A lesson appears by itself, the others on request. */
 import { computed, effect, signal } from '@preact/signals';
-import { presenting, shown, view } from '../view';
-import { question, selected } from '../../state/run/selection';
+import { presenting } from '../../state/places/presenting';
+import { dismissDetails } from '../../state/run/selection';
+import { shown, hideFrontPanel } from '../layout/open-panels';
 
 /** Whether the lesson or exercise should show. An answer or the client form may cover it. */
 export const wantsGuide = signal(false);
@@ -36,7 +37,6 @@ export function toggleGuide(): void {
 
 export function showGuide(): void {
   wantsGuide.value = true;
-  if (selected.value?.kind === 'entry') selected.value = null;
-  question.value = null;
-  view.value = null;
+  dismissDetails();
+  hideFrontPanel();
 }

@@ -1,14 +1,16 @@
 /** Presenter mode: a minimal set of controls for showing Raft to an audience. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { presenting, focusRequestField, closePanel, shown, view } from '../view';
+import { presenting, startPresenting, stopPresenting } from '../../state/places/presenting';
+import { closePanel, shown, view, hideFrontPanel } from '../layout/open-panels';
+import { focusRequestField } from '../layout/request-field';
 import { act, playback, speed, notifyAboutMoment, playControls } from '../../state/run/run';
 import { jumpTo } from '../../state/run/moment';
 import { speedName } from '../../state/run/play-controls';
 import { hasLeftStory } from '../../state/controls/story';
 import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
 import { addStyles } from '../../add-styles';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog, openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
 import { Buttons, Clock } from '../timeline/play-controls';
 import { turnLesson } from './guide';
@@ -24,9 +26,9 @@ export function togglePresenter(): void {
 }
 
 function present(): void {
-  openDialog.value = null;
-  view.value = null;
-  presenting.value = true;
+  closeDialog();
+  hideFrontPanel();
+  startPresenting();
   // Full screen is optional: some browsers refuse it, and iPhones lack the API.
   const page: Partial<HTMLElement> = document.documentElement;
   page.requestFullscreen?.().catch(() => undefined);
@@ -35,7 +37,7 @@ function present(): void {
 
 export function leavePresenter(): void {
   document.removeEventListener('fullscreenchange', onFullScreen);
-  presenting.value = false;
+  stopPresenting();
   if (document.fullscreenElement) void document.exitFullscreen();
 }
 

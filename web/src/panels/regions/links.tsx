@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { clientNames, replicaNames } from '../../engine/protocol/packed';
 import type { Layout } from '../../engine/protocol/protocol';
-import { editRegions, regionEditor } from '../../state/places/region-editor';
+import { editRegions, regionEditor } from '../../state/places/settings-sheet';
 import { act, settings } from '../../state/run/run';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';

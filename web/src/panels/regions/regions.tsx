@@ -4,7 +4,7 @@ import { layoutKeys } from '../../engine/protocol/regions';
 import { clientNames, isDown, replicaCount, replicaNames } from '../../engine/protocol/packed';
 import type { Action, Layout } from '../../engine/protocol/protocol';
 import { changedFrame } from '../../state/run/paced-frame';
-import { regionEditor } from '../../state/places/region-editor';
+import { regionEditor } from '../../state/places/settings-sheet';
 import { act, settings } from '../../state/run/run';
 import { Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';

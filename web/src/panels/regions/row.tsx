@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { regionEditor } from '../../state/places/region-editor';
+import { regionEditor } from '../../state/places/settings-sheet';
 
 interface RowProps {
   name: string;

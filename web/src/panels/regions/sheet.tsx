@@ -3,7 +3,7 @@ import { addStyles } from '../../add-styles';
 import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { TimingWarning } from '../settings/timing-warning';
-import { settingsOpen } from '../view';
+import { closeSettings } from '../../state/places/settings-sheet';
 import { NO_LAYOUT } from '../settings/layout-edits';
 import { Links } from './links';
 import { PresetSelect } from './preset-select';
@@ -17,7 +17,7 @@ export function RegionsSheet() {
   const hasRegions = layout.regions.length > 0;
 
   return (
-    <Dialog title="Regions and links" help="regions" sheet={settingsOpen}>
+    <Dialog title="Regions and links" help="regions" isSheet onClose={closeSettings}>
       <div class="settings">
         <div class="group">
           <PresetSelect />

@@ -2,7 +2,7 @@
 import { actionText } from '../../engine/words/describe-action';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { effectsIn } from '../../state/inquiries/action-effects';
-import { linkedRun, type LinkedRun } from '../../state/run/linked-run';
+import { noteLinkedRun, type LinkedRun } from '../../state/run/linked-run';
 import { actions, changes, notifyAboutRun, open, settings } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';
 import { SETTING_ACTIONS } from './start-over';
@@ -18,7 +18,7 @@ export async function openWithActions(text: string, link: LinkedRun): Promise<Ba
   if (why) return why;
 
   // The link's count of events is true only of its own run.
-  linkedRun.value = { ...link, moment: { now: link.moment.now, processed: Infinity } };
+  noteLinkedRun({ ...link, moment: { now: link.moment.now, processed: Infinity } });
   if (link.scenario && link.scenario !== text) await reportChangedActions(link.scenario, text);
   return null;
 }

@@ -6,12 +6,12 @@ import { Declared } from './declared';
 import { NewRun } from './new-run';
 import { RaftSettings } from './raft-choice';
 import { Rules } from './rules';
-import { settingsOpen } from '../view';
+import { closeSettings } from '../../state/places/settings-sheet';
 
 export function SettingsSheet() {
   const run = settings.value;
   return (
-    <Dialog title="Settings" help="settings" sheet={settingsOpen}>
+    <Dialog title="Settings" help="settings" isSheet onClose={closeSettings}>
       {run ? (
         // The key discards typed values when another run opens.
         <div class="settings" key={`${run.title}.${run.seed}.${run.replicas}`}>

@@ -12,9 +12,9 @@ import {
   scenarioText,
   settings,
 } from '../../state/run/run';
-import { linkedRun } from '../../state/run/linked-run';
+import { linkedRun, noteLinkedRun } from '../../state/run/linked-run';
 import { embedded } from '../../state/browser/storage';
-import { hasTask } from '../view';
+import { hasTask } from '../../state/places/activity-card';
 import { scenarioWith, withoutScript, type Cluster } from './rewrite-scenario';
 
 export const SETTING_ACTIONS: readonly Action['do'][] = [
@@ -44,7 +44,7 @@ export async function startOver(cluster?: Cluster): Promise<BadInput | null> {
   const link = linkedRun.peek();
   if (embedded && link?.scenario) {
     const why = await open(link.scenario, { seed: run.seed, actions: link.actions });
-    linkedRun.value = link;
+    noteLinkedRun(link);
     return why;
   }
 

@@ -17,10 +17,11 @@ import { goingTo } from '../../state/run/moment';
 import { changes, frame, playing, replacementsDone, runsSeen, watchReplacements } from '../../state/run/run';
 import { FREE_PLAY } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
-import { openDialog } from '../../ui/dialogs';
+import { closeDialog } from '../../ui/dialogs';
+import { bottomPanels, view } from '../layout/open-panels';
+import { workbench, closeWorkbench } from '../layout/workbench';
 import { openText } from '../../state/run/open-text';
 import { restoreRun, saveRun, type SavedRun } from './saved-run';
-import { bottomPanels, view, workbench } from '../view';
 import { runOnScreen, whyNotShareable } from './on-screen';
 import { isOpeningRunUntouched, noteOpeningRun } from '../page/opening-run';
 import { openShared, showLikeLink } from './opening';
@@ -108,10 +109,10 @@ const page: Page = {
   },
 
   async uncover(isViewOnly) {
-    if (routes.openView.peek()) openDialog.value = null;
+    if (routes.openView.peek()) closeDialog();
     if (isViewOnly) return;
 
-    if (workbench.peek()?.address) workbench.value = null;
+    if (workbench.peek()?.address) closeWorkbench();
     await leaveActivity();
   },
 
@@ -263,7 +264,7 @@ async function openRoute(fragment: string, cancel: AbortSignal): Promise<void> {
   }
 
   // An activity closes the view once it has loaded, so that the previous run does not show meanwhile.
-  if (routes.openView.peek() && !routes.isActivityAddress(fragment)) openDialog.value = null;
+  if (routes.openView.peek() && !routes.isActivityAddress(fragment)) closeDialog();
   if (leavesStage(fragment)) beginLoadingPlace();
 
   // Some routes go on for long after their workbench has appeared, for example to run a program.

@@ -6,9 +6,9 @@ import { machineOf } from '../../share/machine';
 import type { SharedRun } from '../../share/shared-run';
 import { embedded } from '../../state/browser/storage';
 import { inquire } from '../../state/inquiries/find';
-import { linkFailure, linkMachine, type LinkFailure, type Timeout } from '../../state/run/linked-run';
-import { isFromMachine, runsSeen } from '../../state/run/run';
-import { showBottomPanel } from '../view';
+import { noteLinkMachine, showLinkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
+import { runsSeen } from '../../state/run/run';
+import { showBottomPanel } from '../layout/open-panels';
 
 /** A test may expect a timeout, and then panic for another reason. If it needs faults to fail, those are the news. */
 const isAboutCall = ({ call, panic, faults }: Failure): boolean =>
@@ -26,10 +26,8 @@ export function withoutHistory(run: SharedRun): SharedRun {
 
 /** The run must be open. */
 export function noteMachine(run: SharedRun): void {
-  isFromMachine.value = run.machine !== undefined;
-
   const record = machineOf(run);
-  linkMachine.value = record && { ...record, answers: answersOf(record) };
+  noteLinkMachine(run.machine !== undefined, record && { ...record, answers: answersOf(record) });
 }
 
 function answersOf({ entries }: MachineRecord): Map<number, string> {
@@ -60,7 +58,7 @@ export async function explainFailure(run: SharedRun): Promise<void> {
   const known = { now, hash, panic, faults, waitError, isAboutCall: isAboutCall(failure) };
 
   const opened = runsSeen.peek();
-  linkFailure.value = { ...known, isLoading: true };
+  showLinkFailure({ ...known, isLoading: true });
 
   const timeouts = await timeoutsOf(last ? [...earlier, last] : earlier);
   const story = last && (await storyOf(last, now, false));
@@ -68,7 +66,7 @@ export async function explainFailure(run: SharedRun): Promise<void> {
   if (runsSeen.peek() !== opened) return;
 
   const hasFailed = story || before || panic || waitError !== undefined;
-  linkFailure.value = hasFailed ? { ...known, story, earlier: before, timeouts } : null;
+  showLinkFailure(hasFailed ? { ...known, story, earlier: before, timeouts } : null);
 }
 
 async function storyOf(

@@ -15,7 +15,7 @@ import { bundledScenarios } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
 import { count } from '../../ui/format';
 import { title } from '../../state/run/open-text';
-import { bottomPanels, view } from '../view';
+import { bottomPanels, view } from '../layout/open-panels';
 import { chosenView } from '../../state/controls/view-choice';
 import { SECRET_RUN_ERROR, isSecret } from '../../state/run/export-run';
 

@@ -1,7 +1,7 @@
 /** A run with all its branches, kept so that the reader can return to it exactly as it was. */
 import type { RunMoment, SavedBranches } from '../../engine/protocol/requests';
 import { isBundledText, noteBundledText } from '../../state/run/bundled-texts';
-import { linkedRun, type LinkedRun } from '../../state/run/linked-run';
+import { linkedRun, noteLinkedRun, type LinkedRun } from '../../state/run/linked-run';
 import { goTo } from '../../state/run/moment';
 import {
   ask,
@@ -69,7 +69,7 @@ export async function restoreRun(run: SavedRun, at: At = {}, onOpened?: () => vo
   if (run.isBundled) noteBundledText(text);
   if (await openText(text, run.title, { ...at, seed, branches, to: 0 })) return false;
 
-  linkedRun.value = run.link;
+  noteLinkedRun(run.link);
   onOpened?.();
 
   const { end } = branches.all.find(({ number }) => number === branches.current)!;

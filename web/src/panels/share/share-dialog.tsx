@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { pause, pauseFor } from '../../state/run/run';
-import { close, Dialog } from '../../ui/dialog';
-import { openDialog } from '../../ui/dialogs';
+import { Dialog } from '../../ui/dialog';
+import { showDialog, closeDialog } from '../../ui/dialogs';
 import { saveRun } from './download-run';
 import { copyEmbedding, copyLink, saveMoment } from './copy-link';
 
@@ -37,7 +37,7 @@ export function ShareDialog() {
 const exports = (): void => {
   // The export is of this moment too, so the run must not resume.
   pause();
-  openDialog.value = 'export';
+  showDialog('export');
 };
 
 interface OfferProps {
@@ -51,7 +51,7 @@ function Offer({ does, take, children }: OfferProps) {
     <li>
       <button
         onClick={() => {
-          close();
+          closeDialog();
           void take();
         }}
       >

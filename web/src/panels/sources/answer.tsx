@@ -11,7 +11,7 @@ import { span, wallTime } from '../../sources/logs/facts/words';
 import { download } from '../../ui/download';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { workbench } from '../view';
+import { closeWorkbench } from '../layout/workbench';
 import css from './answer.css?inline';
 import { End, Warnings } from './end';
 import { AnnotatedLines } from './excerpt';
@@ -41,7 +41,7 @@ export function Answer() {
   }, [open, loss]);
   const close = (): void => {
     job?.cancel();
-    workbench.value = null;
+    closeWorkbench();
   };
   return (
     <section class="lost">

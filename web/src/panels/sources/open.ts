@@ -7,7 +7,10 @@ import type { Rebuilt } from '../../sources/logs/rebuild';
 import type { Loss, Report } from '../../sources/logs/answer/why';
 import type { Opened } from '../../sources/sources';
 import type { Job, SourceOutcome, SourceCalls } from '../../sources/worker';
-import { linkedRun } from '../../state/run/linked-run';
+import { room } from '../../state/browser/screen-size';
+import { noteLinkedRun } from '../../state/run/linked-run';
+import { showBottomPanel } from '../layout/open-panels';
+import { type Bench, workbench, openWorkbench, closeWorkbench } from '../layout/workbench';
 import { goTo } from '../../state/run/moment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
@@ -16,7 +19,6 @@ import { frame, playback, notifyAboutMoment, notifyAboutRun, playControls } from
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
 import { openText } from '../../state/run/open-text';
-import { room, showBottomPanel, workbench } from '../view';
 import { debuggerPart } from '../programs';
 import { notifyErrors, withZipsOpened } from '../zips/open-zips';
 
@@ -58,7 +60,7 @@ async function work(job: Job): Promise<SourceOutcome | null> {
 }
 
 export function openLogsPanel(): void {
-  workbench.value = BENCH;
+  openWorkbench(BENCH);
 }
 
 export async function openAsLogs(given: readonly File[]): Promise<void> {
@@ -66,6 +68,11 @@ export async function openAsLogs(given: readonly File[]): Promise<void> {
   const files = await withZipsOpened(given, wrong);
   if (files.length > 0) await openElsewhere(files);
   notifyErrors(wrong);
+}
+
+function returnTo(bench: Bench | null): void {
+  if (bench) openWorkbench(bench);
+  else closeWorkbench();
 }
 
 /** Fewer bytes than this are read before a progress bar could be seen. */
@@ -79,13 +86,13 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
   const outcome = await work({ files });
   if (!outcome || !('opened' in outcome)) {
     if (working.peek()) return;
-    if (workbench.peek() === BENCH) workbench.value = before;
+    if (workbench.peek() === BENCH) returnTo(before);
     if (wasPlaying) playControls.play();
     return;
   }
   const { report, notes, playback: read } = outcome.opened;
   if (!report) {
-    workbench.value = before === BENCH || read.header.members.length === 0 ? null : before;
+    returnTo(before === BENCH || read.header.members.length === 0 ? null : before);
     await showOther(read, notes);
     return;
   }
@@ -113,7 +120,7 @@ export async function showOther(read: Playback, notes: string[] = []): Promise<v
     await goTo(opensAt ?? read.events.at(-1)?.at ?? 0);
   } else if (opensAt !== undefined) {
     const now = Math.min(opensAt, frame.peek()!.end);
-    linkedRun.value = { actions: [], moment: { now, processed: Infinity } };
+    noteLinkedRun({ actions: [], moment: { now, processed: Infinity } });
     await goTo(now);
   }
 }

@@ -12,6 +12,7 @@ import { readProgramFile } from '../../share/shared-program';
 import {
   assignmentKey,
   currentAssignment,
+  switchAssignment,
   ASSIGNMENT_KEY,
   storedAssignments,
   storedAssignment,
@@ -21,7 +22,7 @@ import { notify, notifyError, ScopedNotices } from '../../state/browser/notices'
 import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 import { listedKey, readLearnerKey } from '../../state/learner/student';
 import { rememberStep } from '../../state/learner/step-titles';
-import { openDialog } from '../../ui/dialogs';
+import { openDialog, showPlace } from '../../ui/dialogs';
 import { identityOf, isDerived } from '../../share/assignment-id';
 import { embedded, writeStorage } from '../../state/browser/storage';
 import type { StoredKey } from '../../state/browser/stored-keys';
@@ -95,7 +96,7 @@ export function leaveAssignment(): void {
   if (left) stopReopening(left);
 
   writeStorage(ASSIGNMENT_KEY, '', 'sessionStorage');
-  currentAssignment.value = null;
+  switchAssignment(null);
 }
 
 /** Another tab may have joined a different assignment since. */
@@ -125,8 +126,8 @@ export function forgetAssignment(assignment: Assignment): void {
 /** Joins the assignment and shows its tasks. */
 export function openAssignment(assignment: Assignment): void {
   batch(() => {
-    currentAssignment.value = assignment;
-    openDialog.value = 'lessons';
+    switchAssignment(assignment);
+    showPlace('lessons');
   });
 
   addToList(assignment);

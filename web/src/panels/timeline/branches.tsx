@@ -6,7 +6,7 @@ import { goTo } from '../../state/run/moment';
 import { frame, settings } from '../../state/run/run';
 import { deleteBranch, syncTimeline, nameBranch, timeline } from '../../state/inquiries/timeline';
 import { addStyles } from '../../add-styles';
-import { closeBottomPanel } from '../view';
+import { closeBottomPanel } from '../layout/open-panels';
 import { ms, plural } from '../../ui/format';
 import { AskFirst } from '../../ui/fields';
 import { Icon } from '../../ui/icons';

@@ -3,7 +3,7 @@ import { computed, useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { BranchView, Frame, Landmark } from '../../engine/protocol/protocol';
-import { goTo, redo, undo, jumpTo, landmark, LANDMARKS } from '../../state/run/moment';
+import { chooseLandmark, goTo, jumpTo, landmark, LANDMARKS, redo, undo } from '../../state/run/moment';
 import { actions, frame, settings } from '../../state/run/run';
 import { startMark, syncTimeline, timeline } from '../../state/inquiries/timeline';
 import { captions } from '../../state/controls/tour';
@@ -12,7 +12,8 @@ import { onDemand } from '../../ui/on-demand';
 import { Select } from '../../ui/select';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/run/paced-frame';
-import { splitBottomPanel, toggleBottomPanel, bottomPanels, room, isSeen } from '../view';
+import { room } from '../../state/browser/screen-size';
+import { splitBottomPanel, toggleBottomPanel, bottomPanels, isSeen } from '../layout/open-panels';
 import { Glyph, Marks, useWidth } from './parts';
 import { usePointed } from './pointed';
 import { clamped, lineDuration, legendMarks, timeUnder } from './scale';
@@ -238,7 +239,7 @@ function Jump() {
         label="What to jump to"
         value={landmark.value}
         options={(Object.keys(LANDMARKS) as Landmark[]).map((key) => [key, LANDMARKS[key].title])}
-        set={(value) => (landmark.value = value)}
+        set={chooseLandmark}
       />
       <button
         class="quiet square"

@@ -4,7 +4,7 @@ import type { Explanation, Question } from '../../engine/protocol/protocol';
 import { poll } from '../../state/run/poll';
 import { goTo } from '../../state/run/moment';
 import { ask, changes, frame, playing } from '../../state/run/run';
-import { question, selected, type Pick } from '../../state/run/selection';
+import { askWhy, selected, type Pick } from '../../state/run/selection';
 
 /** Whether to fetch an answer even though the run plays. */
 const wanted = signal(false);
@@ -94,5 +94,5 @@ export function questionOf(pick: Pick): Question {
 }
 
 export function askOfSelected(): void {
-  question.value = questionOf(selected.peek());
+  askWhy(questionOf(selected.peek()));
 }

@@ -3,10 +3,11 @@ import { effect, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Explanation, Question, Reason } from '../../engine/protocol/protocol';
 import { frame, playing } from '../../state/run/run';
-import { question, selected } from '../../state/run/selection';
+import { closeAnswer, question, selected } from '../../state/run/selection';
 import { addStyles } from '../../add-styles';
 import { count, withFreezes } from '../../ui/format';
-import { room, view } from '../view';
+import { room } from '../../state/browser/screen-size';
+import { bringToFront } from '../layout/open-panels';
 import { answer, askHere, follow, held, isOutdated, syncAnswer } from './answer';
 import { timesOf, type Times } from './times';
 import css from './why.css?inline';
@@ -34,7 +35,7 @@ export function Why({ of }: { of: Question }) {
           <p class="eyebrow">Why?</p>
           {/* The page has this button in the panel's frame. */}
           {embedded && (
-            <button class="go" onClick={close}>
+            <button class="go" onClick={closeAnswer}>
               Close the answer
             </button>
           )}
@@ -79,10 +80,6 @@ function Answer({ at, explanation, isFixed }: AnswerProps) {
   );
 }
 
-function close(): void {
-  question.value = null;
-}
-
 /** A new selection closes the answer, unless it comes with its own question. */
 function closeWithAnotherChoice(): void {
   const before = useRef({ pick: selected.peek(), asked: question.peek() });
@@ -91,8 +88,8 @@ function closeWithAnotherChoice(): void {
     before.current = { pick: selected.value, asked: question.value };
     if (selected.value === pick || question.value !== asked) return;
     // If the panel closed, the stage would widen and the replica would jump away from the pointer.
-    if (selected.value !== null && room.peek() !== 'phone' && !embedded) view.value = 'inspector';
-    close();
+    if (selected.value !== null && room.peek() !== 'phone' && !embedded) bringToFront('inspector');
+    closeAnswer();
   });
 }
 
@@ -100,7 +97,7 @@ function closeWithAnotherChoice(): void {
 function closeWithAnotherBranch({ about }: Question): () => void {
   const asked = frame.peek()?.branch;
   return effect(() => {
-    if (about === 'event' && frame.value?.branch !== asked) close();
+    if (about === 'event' && frame.value?.branch !== asked) closeAnswer();
   });
 }
 

@@ -26,7 +26,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower l
     'teach must not import cli.',
   ]);
   expect(lint('src/engine/run/queue.ts', '../../add-styles', kind)).toEqual(['engine must not import ui.']);
-  expect(lint('debugger/workbench/open.ts', '../../src/panels/view', kind)).toEqual([]);
+  expect(lint('debugger/workbench/open.ts', '../../src/panels/layout/open-panels', kind)).toEqual([]);
   expect(lint('cli/main.ts', '../src/state/run', kind)).toEqual(['cli must not import state.']);
   expect(lint('debugger/runtimes/driver.ts', '../../src/state/run', kind)).toEqual([
     'debugger/runtimes must not import state.',

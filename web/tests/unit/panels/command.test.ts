@@ -9,7 +9,7 @@ const page = await realPage();
 const { run, moment } = page;
 const { sendLine } = await import('../../../src/panels/client/send-line');
 const { examples } = await import('../../../src/panels/client/examples');
-const { hasTask } = await import('../../../src/panels/view');
+const { noteTaskCard } = await import('../../../src/state/places/activity-card');
 
 const LETTERS = Array.from('ab1 =:"“”„\'‘\\\t　：→色😀');
 const PIECES = [
@@ -220,8 +220,8 @@ describe('the next client', () => {
 
   test('does not join a task, which says who exists', async () => {
     await opens({});
-    hasTask.value = true;
+    noteTaskCard(true);
     expect(await sendLine('C2: get x')).toEqual({ text: 'There is no C2: this run has only the client C1.' });
-    hasTask.value = false;
+    noteTaskCard(false);
   });
 });

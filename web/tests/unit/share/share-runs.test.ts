@@ -78,7 +78,7 @@ describe('a shared run is the same run when opened', () => {
   test.each([[[]], [['diagram']], [['history', 'diagram']], [['diagram', 'history']]] as const)(
     'with %j below the stage, in this order',
     async (panels) => {
-      const bottomPanels = async () => (await import('../../../src/panels/view')).bottomPanels;
+      const bottomPanels = async () => (await import('../../../src/panels/layout/open-panels')).bottomPanels;
       (await bottomPanels()).value = panels;
       const shared = await page.onScreen.runOnScreen();
       const other = await realPage();
@@ -95,7 +95,7 @@ describe('a shared run is the same run when opened', () => {
     const shared = await page.onScreen.runOnScreen();
     const other = await realPage();
     await other.opening.openShared(await readLink(await fragmentOf({ ...shared!, view })));
-    expect((await import('../../../src/panels/view')).bottomPanels.value).toEqual(panels);
+    expect((await import('../../../src/panels/layout/open-panels')).bottomPanels.value).toEqual(panels);
     expect((await import('../../../src/state/controls/view-choice')).wantedView.value).toBe('table');
   });
 

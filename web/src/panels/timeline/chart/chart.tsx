@@ -7,9 +7,9 @@ import { hidesRules } from '../../../state/run/run';
 import { useInquiry } from '../../../state/inquiries/use-inquiry';
 import { ManualLink } from '../../../ui/manual-link';
 import { SwitchToEtcd } from '../../settings/raft-choice';
-import { showsChart } from '../../view';
 import { FigureList } from '../figure-list';
 import css from './chart.css?inline';
+import { noteChartOnScreen } from './on-screen';
 import { Plot } from './plot';
 import { RequestCard } from './request-card';
 import { branchEnd, selectedRequest, syncSelection } from './selection';
@@ -22,10 +22,7 @@ export function Chart() {
   const asText = useSignal(false);
 
   useEffect(syncSelection, []);
-  useEffect(() => {
-    showsChart.value = true;
-    return () => (showsChart.value = false);
-  }, []);
+  useEffect(noteChartOnScreen, []);
 
   const raft = data?.measurement.raft;
   const Body = asText.value ? TextForm : Plot;

@@ -2,7 +2,9 @@
 import { computed, signal, useSignalEffect } from '@preact/signals';
 import { actions, playback, settings } from '../../../state/run/run';
 import { onDemand } from '../../../ui/on-demand';
-import { bottomPanels, isGuided, room } from '../../view';
+import { room } from '../../../state/browser/screen-size';
+import { isGuided } from '../../../state/places/activity-card';
+import { bottomPanels, replaceBottomPanels } from '../../layout/open-panels';
 import { Glyph } from '../parts';
 
 const Chart = onDemand(() => import('./chart').then((m) => m.Chart));
@@ -27,7 +29,7 @@ matchMedia(`(min-height: ${MIN_HEIGHT}px)`).addEventListener('change', () => {
 
 export function toggleChart(): void {
   const opens = !isOpen.value;
-  if (opens && hasBottomPanel.value && innerHeight < MIN_HEIGHT_WITH_PANEL) bottomPanels.value = [];
+  if (opens && hasBottomPanel.value && innerHeight < MIN_HEIGHT_WITH_PANEL) replaceBottomPanels([]);
 
   isOpen.value = opens;
 }

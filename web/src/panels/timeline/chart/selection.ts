@@ -5,7 +5,7 @@ import type { Question } from '../../../engine/protocol/protocol';
 import { goTo } from '../../../state/run/moment';
 import { slowFrame } from '../../../state/run/paced-frame';
 import { runsSeen } from '../../../state/run/run';
-import { question } from '../../../state/run/selection';
+import { askWhy } from '../../../state/run/selection';
 
 /** The selected request, by its place among all requests of the run. */
 export const selectedRequest = signal<number | null>(null);
@@ -22,7 +22,7 @@ export const branchEnd = (): unknown => [slowFrame.value?.branch, slowFrame.valu
 /** "Why?" explains the moment on screen, so this goes to `at` first, in µs. */
 export async function askAt(at: number, asked: Question): Promise<void> {
   await goTo(at);
-  question.value = asked;
+  askWhy(asked);
 }
 
 /** At the end of an outage, its cause is gone. */
