@@ -1,7 +1,7 @@
 /** The result of grading one file. The page and the command line share it. */
 import type { GradescopeSubmission } from './class/submissions/gradescope-metadata';
 import { countUnmarked, type Item } from './class/marks/items';
-import { type Uploader } from './class/submissions/uploaders';
+import type { Uploader } from './class/submissions/uploaders';
 import { digest } from '../share/digest';
 import { profileIdIn } from '../share/profile-id';
 import type { Points } from '../share/assignment';

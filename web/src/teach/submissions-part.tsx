@@ -11,25 +11,13 @@ import { DropHere } from '../ui/drop-here';
 import { filesOfDrop, filesOfInput } from '../panels/files/dropped';
 import {
   addDroppedFiles,
-  allUseAnotherSalt,
-  cancel,
-  chosenResults,
   clear,
   dropErrors,
-  droppedTasks,
   editNote,
-  gradeAll,
-  gradingSalt,
-  judgedWith,
-  lacksSalt,
   marksRead,
-  notJudged,
   preparing,
-  progress,
   regradeAfterEdits,
   showErrors,
-  typeSalt,
-  wrongSalt,
 } from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
 import {
@@ -54,6 +42,19 @@ import {
   exportClassTable,
   rows,
 } from './submissions/class-table-state';
+import { gradingSalt, typeSalt } from './submissions/grading-salt';
+import { droppedTasks } from './submissions/task-texts';
+import { chosenResults } from './submissions/submitted-files';
+import {
+  allUseAnotherSalt,
+  cancel,
+  gradeAll,
+  judgedWith,
+  lacksSalt,
+  notJudged,
+  progress,
+  wrongSalt,
+} from './submissions/grade-all';
 import { ClassTableView } from './class-table/class-table';
 import { Table } from './class-table/table';
 

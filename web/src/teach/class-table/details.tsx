@@ -3,13 +3,13 @@ import { useEffect, useState } from 'preact/hooks';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { answerIn, type Answer } from '../../grading/answer';
-import { textOfSubmission } from '../submissions/submissions';
 import { hasText } from '../../grading/class/marks/items';
 import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { debuggerPart } from '../../panels/programs';
 import { kindOfSet } from '../../share/generated-set';
 import { ItemRow } from '../marking/item-row';
 import { rows, textOfExercise } from '../submissions/class-table-state';
+import { textOfSubmission } from '../submissions/submitted-files';
 import { Verdict } from './verdict';
 
 const CodeDetails = onDemand(() => debuggerPart('codeDetails').then((m) => m.CodeDetails));

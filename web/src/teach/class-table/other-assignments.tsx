@@ -10,9 +10,11 @@ import {
   isReadyHomework,
   results,
 } from '../assignment/graded-assignment';
-import { chooseDropped, chooseOwn, chooseReady, chosenFiles, gradeAll } from '../submissions/submissions';
+import { chooseDropped, chooseOwn, chooseReady } from '../submissions/submissions';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
 import { isComplete, lacksAssignment } from '../submissions/class-table-state';
+import { chosenFiles } from '../submissions/submitted-files';
+import { gradeAll } from '../submissions/grade-all';
 
 /** Students' files can name any number of them. */
 const MAX_LISTED = 5;

@@ -8,8 +8,8 @@ import { ChangeDiff } from '../../what-if/diff';
 import { describeTask, useModel } from '../../what-if/model';
 import { SubmittedRun } from '../../what-if/task';
 import { choiceOf } from '../../what-if/verdicts';
-import { textOfSubmission } from '../submissions/submissions';
 import { textOfExercise } from '../submissions/class-table-state';
+import { textOfSubmission } from '../submissions/submitted-files';
 
 export function WhatIfKey({ task, response }: { task: WhatIfTask; response?: WhatIfResponse }) {
   const { output: view, error } = useModel(describeTask, task);

@@ -14,9 +14,10 @@ import { download, fileName } from '../../ui/download';
 import { earlierTexts } from '../assignment/graded-assignment';
 import { keyOfAssignment } from '../submissions/graded-puzzles';
 import { choices } from '../assignment/grading-choices';
-import { judgedWith, linked, textOfSubmission } from '../submissions/submissions';
 import { linkOf } from '../assignment/share';
 import { assignmentTitle, classTable, textOfExercise } from '../submissions/class-table-state';
+import { textOfSubmission } from '../submissions/submitted-files';
+import { judgedWith, linked } from '../submissions/grade-all';
 import { feedbackPage } from './page';
 import { feedbackPaths } from './paths';
 

@@ -15,9 +15,9 @@ import {
 } from '../../grading/class/marks/items';
 import type { Cell, Column } from '../../grading/class/class-table/class-table';
 import { importOrNotify } from '../../state/browser/parts';
-import { judgedWith } from '../submissions/submissions';
 import { keysOf } from '../assignment/keys';
 import { textOfExercise } from '../submissions/class-table-state';
+import { judgedWith } from '../submissions/grade-all';
 import { earlierTextOf, EarlierVersion } from './earlier-version';
 import { ItemRow } from './item-row';
 import { MarkForm } from './mark-form';

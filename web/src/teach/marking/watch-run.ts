@@ -6,7 +6,7 @@ import { openText } from '../../state/run/open-text';
 import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
 import { closeDialog, openDialog, showPlace } from '../../ui/dialogs';
-import { textOfSubmission } from '../submissions/submissions';
+import { textOfSubmission } from '../submissions/submitted-files';
 import { studentNameIn } from '../../lessons/answers/student-name';
 
 const micros = (ms: number): number => Math.round(ms * 1000);

@@ -29,20 +29,7 @@ import {
   setUpAssignment,
 } from '../assignment/graded-assignment';
 import { choices, choose, forgetChoices, isAccepted, isColumnTaken } from '../assignment/grading-choices';
-import {
-  chosenFiles,
-  chosenResults,
-  isOutdated,
-  judgedWith,
-  linked,
-  notJudged,
-  droppedTasks,
-  preparing,
-  progress,
-  gradingSalt,
-  startedAt,
-  unmarkedRows,
-} from './submissions';
+import { preparing, startedAt } from './submissions';
 import {
   candidates,
   confirmedColumnsOf,
@@ -55,6 +42,10 @@ import {
 import { versionQuestions } from '../assignment/versions';
 import { storeColumn, storedColumn } from './stored-columns';
 import { marks } from './stored-marks';
+import { gradingSalt } from './grading-salt';
+import { droppedTasks } from './task-texts';
+import { chosenFiles, chosenResults, unmarkedRows } from './submitted-files';
+import { isOutdated, judgedWith, linked, notJudged, progress } from './grade-all';
 import { bundled, tasksInForm } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */

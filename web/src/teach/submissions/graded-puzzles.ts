@@ -9,9 +9,10 @@ import type { GradedFile } from '../../grading/class/class-table/class-table';
 import { puzzleAnswersIn } from '../../lessons/answers/puzzles';
 import { examine } from '../../lessons/exercise/examiner';
 import { droppedAssignment } from '../assignment/graded-assignment';
-import { judgedWith, textOfSubmission } from './submissions';
 import { storedSpelling } from '../salts/salts';
 import { textOfExercise } from './class-table-state';
+import { textOfSubmission } from './submitted-files';
+import { judgedWith } from './grade-all';
 
 export interface AnsweredPuzzle {
   generated: GeneratedPuzzle;

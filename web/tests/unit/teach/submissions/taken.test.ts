@@ -10,6 +10,15 @@ import * as assignmentForm from '../../../../src/teach/assignment/form';
 import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import * as graded from '../../../../src/teach/assignment/graded-assignment';
 import * as submissions from '../../../../src/teach/submissions/submissions';
+import { gradingSalt, typeSalt } from '../../../../src/teach/submissions/grading-salt';
+import {
+  lacksSalt,
+  allUseAnotherSalt,
+  gradeAll,
+  cancel,
+  notJudged,
+  wrongSalt,
+} from '../../../../src/teach/submissions/grade-all';
 import * as salts from '../../../../src/teach/salts/salts';
 import { zipOf } from '../../../zips';
 import { realCore } from '../../real-core';
@@ -41,7 +50,7 @@ beforeAll(async () => {
 beforeEach(() => {
   judging.onJudge = () => undefined;
   submissions.clear();
-  submissions.typeSalt('between us');
+  typeSalt('between us');
   assignmentForm.editForm({ own: [] });
 });
 
@@ -99,27 +108,27 @@ describe('submissions are judged', () => {
       ['', `Enter the salt for “Week 5”.${without}`],
       ['another', `This is not the salt for “Week 5”.${without}`],
     ] as const) {
-      submissions.typeSalt(salt);
+      typeSalt(salt);
       await take(files);
-      expect(submissions.wrongSalt.value).toBe(expected);
-      expect(submissions.lacksSalt.value, 'it is said once').toBe(false);
+      expect(wrongSalt.value).toBe(expected);
+      expect(lacksSalt.value, 'it is said once').toBe(false);
       expect(verdicts()).toEqual(['tuned.json: unjudged', 'acted.json: solved']);
     }
-    submissions.typeSalt('between us');
-    await submissions.gradeAll();
-    expect(submissions.wrongSalt.value).toBeNull();
+    typeSalt('between us');
+    await gradeAll();
+    expect(wrongSalt.value).toBeNull();
     expect(verdicts()).toEqual(['tuned.json: solved', 'acted.json: solved']);
   });
 
   test('with the salt stored with their assignment, whatever was typed since', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     salts.storeSalt('Week 5', key, 'between us');
-    submissions.typeSalt('last week');
+    typeSalt('last week');
     salts.changeFormSalt('next week');
     await take({ 'week-5.course.json': assignment(read('exercise.json')) });
-    expect(submissions.gradingSalt.value).toBe('between us');
+    expect(gradingSalt.value).toBe('between us');
     expect(salts.formSalt.value, 'the assignment that is being set up keeps its own').toBe('next week');
-    expect(submissions.wrongSalt.value).toBeNull();
+    expect(wrongSalt.value).toBeNull();
     salts.forgetSalts();
   });
 
@@ -136,11 +145,11 @@ describe('submissions are judged', () => {
     await take({ 'week-5.course.json': assignmentFileOf(unsalted) });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['predicted.json: unjudged']);
-    expect(submissions.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
-    submissions.typeSalt('');
-    await submissions.gradeAll();
+    expect(wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
+    typeSalt('');
+    await gradeAll();
     expect(verdicts()).toEqual(['predicted.json: unsolved']);
-    expect([submissions.wrongSalt.value, submissions.lacksSalt.value]).toEqual([null, false]);
+    expect([wrongSalt.value, lacksSalt.value]).toEqual([null, false]);
   });
 
   test('with a salt in either spelling, whichever their assignment was made with', async () => {
@@ -149,7 +158,7 @@ describe('submissions are judged', () => {
     for (const [made, typed] of [spellings, spellings.toReversed()] as [string, string][]) {
       const key = askExercise({ ask: 'key', salt: made });
       submissions.clear();
-      submissions.typeSalt(typed);
+      typeSalt(typed);
       await take({
         'a.json': askExercise({
           ask: 'submission',
@@ -169,7 +178,7 @@ describe('submissions are judged', () => {
           exercises: [{ text: exercise(5) }],
         }),
       });
-      expect([graded.droppedAssignment.value?.key, submissions.wrongSalt.value]).toEqual([key, null]);
+      expect([graded.droppedAssignment.value?.key, wrongSalt.value]).toEqual([key, null]);
     }
   });
 
@@ -197,16 +206,16 @@ describe('submissions are judged', () => {
     });
     await take({ 'predicted.json': handed, 'acted.json': submission('two-leaders') });
     expect(verdicts()).toEqual(['predicted.json: wrong-seed', 'acted.json: solved']);
-    expect(submissions.allUseAnotherSalt.value).toBe(true);
-    submissions.typeSalt('');
-    await submissions.gradeAll();
-    expect(submissions.allUseAnotherSalt.value).toBe(false);
+    expect(allUseAnotherSalt.value).toBe(true);
+    typeSalt('');
+    await gradeAll();
+    expect(allUseAnotherSalt.value).toBe(false);
   });
 
   test('as for an assignment without a salt if none is given, with a note where that matters', async () => {
-    submissions.typeSalt(' ');
+    typeSalt(' ');
     await take({ 'acted.json': submission('two-leaders') });
-    expect(submissions.lacksSalt.value).toBe(false);
+    expect(lacksSalt.value).toBe(false);
     const answers = [{ question: 'leader', answer: 'S3' }];
     const handed = askExercise({
       ask: 'submission',
@@ -217,7 +226,7 @@ describe('submissions are judged', () => {
     });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['acted.json: solved', 'predicted.json: unsolved']);
-    expect(submissions.lacksSalt.value).toBe(true);
+    expect(lacksSalt.value).toBe(true);
   });
 
   test('never by an exercise among them, since a student may have made it easy', async () => {
@@ -232,10 +241,10 @@ describe('submissions are judged', () => {
 
   test('by an assignment among them if its key matches the salt', async () => {
     const files = { 'ada.json': submission(exercise(5)), 'week-5.course.json': assignment(exercise(5)) };
-    submissions.typeSalt('another');
+    typeSalt('another');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: other-version']);
-    submissions.typeSalt('between us');
+    typeSalt('between us');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: solved']);
     expect(submissions.dropErrors.value).toEqual([]);
@@ -269,15 +278,15 @@ describe('submissions are judged', () => {
   test('until cancelled, and the unjudged ones are counted', async () => {
     let judged = 0;
     judging.onJudge = () => {
-      if (++judged === 3) submissions.cancel();
+      if (++judged === 3) cancel();
     };
     const text = submission('two-leaders');
     await take(Object.fromEntries([1, 2, 3, 4, 5].map((nth) => [`${nth}.json`, text])));
-    expect(graded.results.value.length + submissions.notJudged.value).toBe(5);
-    expect(submissions.notJudged.value).toBeGreaterThan(1);
+    expect(graded.results.value.length + notJudged.value).toBe(5);
+    expect(notJudged.value).toBeGreaterThan(1);
     judging.onJudge = () => undefined;
-    await submissions.gradeAll();
-    expect(submissions.notJudged.value).toBe(0);
+    await gradeAll();
+    expect(notJudged.value).toBe(0);
   });
 });
 
@@ -373,9 +382,9 @@ describe('skipped parts of a folder are reported', () => {
 test('the salt’s file fills in the salt, unless a student uploaded it', async () => {
   for (const name of ['week-5.salt.txt', 'week-5.salt (1).txt']) {
     await take({ [name]: `salt of ${name}\n` });
-    expect([submissions.gradingSalt.value, verdicts()]).toEqual([`salt of ${name}`, []]);
+    expect([gradingSalt.value, verdicts()]).toEqual([`salt of ${name}`, []]);
   }
 
   await take({ 'ada_12_345_week-5.salt.txt': 'hers' });
-  expect(submissions.gradingSalt.value).not.toBe('hers');
+  expect(gradingSalt.value).not.toBe('hers');
 });
