@@ -5,17 +5,22 @@ import { readAssignment, type Assignment } from '../share/assignment';
 import { readWork, workKeys } from '../state/browser/saved-work';
 import { embedded, readStorageOnReload } from '../state/browser/storage';
 import { listedKey } from '../state/learner/student';
+import { readOnly } from '../state/read-only';
 
 /** In `localStorage`, the assignment that a new tab opens. In `sessionStorage`, the identity of this tab's. */
 export const ASSIGNMENT_KEY = 'raft-playground.course';
 
 export const assignmentKey = (identity: string) => `raft-playground.assignment ${identity}` as const;
 
-export const currentAssignment = signal<Assignment | null>(assignmentOfTab());
+const state = {
+  currentAssignment: signal<Assignment | null>(assignmentOfTab()),
+};
+
+export const { currentAssignment } = readOnly(state);
 
 /** Changes only this tab, and stores nothing. */
 export function switchAssignment(assignment: Assignment | null): void {
-  currentAssignment.value = assignment;
+  state.currentAssignment.value = assignment;
 }
 
 function assignmentOfTab(): Assignment | null {

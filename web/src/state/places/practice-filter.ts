@@ -1,5 +1,6 @@
 /** What "All practice" shows. An address may set it before the list has loaded. */
 import { signal } from '@preact/signals';
+import { readOnly } from '../read-only';
 
 export interface PracticeFilter {
   verb?: string | undefined;
@@ -8,8 +9,12 @@ export interface PracticeFilter {
 
 export const WHAT_IF_QUESTIONS: PracticeFilter = { verb: 'Predict', kindName: 'What if?' };
 
-export const practiceFilter = signal<PracticeFilter>({});
+const state = {
+  practiceFilter: signal<PracticeFilter>({}),
+};
+
+export const { practiceFilter } = readOnly(state);
 
 export function filterPractice(wanted: PracticeFilter): void {
-  practiceFilter.value = wanted;
+  state.practiceFilter.value = wanted;
 }

@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Puzzle, PuzzleRun } from '../../engine/pkg/raft_playground';
 import { importOrNotify } from '../browser/parts';
+import { readOnly } from '../read-only';
 
 export type PuzzleRequest =
   | { show: 'drawing' }
@@ -11,22 +12,25 @@ export type PuzzleRequest =
   | { show: 'practice'; question?: 'possible' | 'winners' | 'safe' | undefined }
   | { show: 'link'; fragment: string };
 
-/** Null once the place has taken the request. */
-export const puzzleRequest = signal<PuzzleRequest | null>(null);
+const state = {
+  /** Null once the place has taken the request. */
+  puzzleRequest: signal<PuzzleRequest | null>(null),
+  /** The fragment that opens the place as it is now. */
+  puzzleAddress: signal('#puzzles'),
+};
 
-/** The fragment that opens the place as it is now. */
-export const puzzleAddress = signal('#puzzles');
+export const { puzzleRequest, puzzleAddress } = readOnly(state);
 
 export function requestPuzzles(request: PuzzleRequest): void {
-  puzzleRequest.value = request;
+  state.puzzleRequest.value = request;
 }
 
 export function markRequestTaken(): void {
-  puzzleRequest.value = null;
+  state.puzzleRequest.value = null;
 }
 
 export function showPuzzleAddress(fragment: string): void {
-  puzzleAddress.value = fragment;
+  state.puzzleAddress.value = fragment;
 }
 
 export interface DrawnLogs {

@@ -1,5 +1,6 @@
 /** The open tab of the teachers' place. An address can name it before the place has loaded. */
 import { signal } from '@preact/signals';
+import { readOnly } from '../read-only';
 
 /** Each tab's address. Addresses never change, because people have stored them. */
 export const TEACH_ADDRESSES = {
@@ -12,23 +13,26 @@ export const TEACH_ADDRESSES = {
 
 export type TeachPart = keyof typeof TEACH_ADDRESSES;
 
-/** Null if the address names none. The place then chooses one. */
-export const teachPart = signal<TeachPart | null>(null);
+const state = {
+  /** Null if the address names none. The place then chooses one. */
+  teachPart: signal<TeachPart | null>(null),
+  /** A salt's file that was dropped elsewhere, with the files beside it. The place takes them once it has loaded. */
+  filesForTeach: signal<readonly File[]>([]),
+};
 
-/** A salt's file that was dropped elsewhere, with the files beside it. The place takes them once it has loaded. */
-export const filesForTeach = signal<readonly File[]>([]);
+export const { teachPart, filesForTeach } = readOnly(state);
 
 export function chooseTeachPart(chosen: TeachPart | null): void {
-  teachPart.value = chosen;
+  state.teachPart.value = chosen;
 }
 
 export function passFilesToTeach(files: readonly File[]): void {
-  filesForTeach.value = files;
+  state.filesForTeach.value = files;
 }
 
 /** Returns the files that were passed, only once. */
 export function takeFilesForTeach(): readonly File[] {
   const files = filesForTeach.peek();
-  if (files.length > 0) filesForTeach.value = [];
+  if (files.length > 0) state.filesForTeach.value = [];
   return files;
 }

@@ -1,17 +1,18 @@
-/** The fragment of what "What if?" shows. Links set it before the place has loaded. */
+/** The fragments that say what "What if?" and two other places show. Links name them before the place has loaded. */
 import { signal } from '@preact/signals';
+import { readOnly } from '../read-only';
 
-export const whatIfAddress = signal('#what-if.rules');
+const addresses = {
+  whatIf: signal('#what-if.rules'),
+  /** For "The rules of Raft". It may name a line, or a chapter for all of its lines. */
+  rules: signal('#rules'),
+  /** For "You are the replica". It may name a chapter. */
+  replica: signal('#replica'),
+};
 
-/** The same for "The rules of Raft". It may name a line, or a chapter for all of its lines. */
-export const rulesAddress = signal('#rules');
-
-/** The same for "You are the replica". It may name a chapter. */
-export const replicaAddress = signal('#replica');
-
-const addresses = { whatIfAddress, rulesAddress, replicaAddress };
+export const { whatIf: whatIfAddress, rules: rulesAddress, replica: replicaAddress } = readOnly(addresses);
 
 /** Tells a place what to show. It does not open the place. */
-export function showInPlace(place: 'whatIf' | 'rules' | 'replica', address: string): void {
-  addresses[`${place}Address`].value = address;
+export function showInPlace(place: keyof typeof addresses, address: string): void {
+  addresses[place].value = address;
 }
