@@ -5,21 +5,25 @@ import type { Action } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/run/moment';
 import { act, changes, frame, pause, play, playing, runsSeen, playControls } from '../../state/run/run';
 import { SETTLED_SPEED } from '../../state/run/play-controls';
+import { readOnly } from '../../state/read-only';
 
 /** The longest that the reader waits for the answer, in µs of real time. A client's next retry may be far away. */
 const PLAYING_TIME = 4_000_000;
 
-export const isTrying = signal(false);
+const state = {
+  isTrying: signal(false),
+  /** The advice that the reader has tried last in this run. */
+  triedAdvice: signal<AdviceView | null>(null),
+};
 
-/** The advice that the reader has tried last in this run. */
-export const triedAdvice = signal<AdviceView | null>(null);
+export const { isTrying, triedAdvice } = readOnly(state);
 
-runsSeen.subscribe(() => (triedAdvice.value = null));
+runsSeen.subscribe(() => (state.triedAdvice.value = null));
 
 export async function tryAdvice(advice: AdviceView): Promise<void> {
   if (isTrying.peek()) return;
-  isTrying.value = true;
-  triedAdvice.value = advice;
+  state.isTrying.value = true;
+  state.triedAdvice.value = advice;
 
   try {
     await goTo(advice.from);
@@ -28,7 +32,7 @@ export async function tryAdvice(advice: AdviceView): Promise<void> {
     }
     await playTo(advice.until);
   } finally {
-    isTrying.value = false;
+    state.isTrying.value = false;
   }
 }
 
@@ -38,9 +42,8 @@ async function playTo(until: number): Promise<void> {
   const speed = Math.max(SETTLED_SPEED, (until - frame.peek()!.now) / PLAYING_TIME);
 
   // Guided pace would stop for every step on the way.
-  const wantedGuide = playControls.wantsGuide.peek();
-  playControls.wantsGuide.value = false;
-  playControls.speedOverride.value = speed;
+  const restorePace = playControls.leaveGuided();
+  playControls.overrideSpeed(speed);
   playControls.stopsAt = until;
   play();
 
@@ -58,6 +61,6 @@ async function playTo(until: number): Promise<void> {
   playControls.stopsAt = Infinity;
   if (playControls.speedOverride.peek() !== speed) return;
 
-  playControls.speedOverride.value = null;
-  playControls.wantsGuide.value = wantedGuide;
+  playControls.overrideSpeed(null);
+  restorePace();
 }

@@ -22,7 +22,7 @@ export async function playStory(): Promise<void> {
   endIntroduction();
   if (await open(STORY)) return;
   beginIntroduction(runsSeen.peek());
-  playControls.speedOverride.value = RACE_SPEED;
+  playControls.overrideSpeed(RACE_SPEED);
 }
 
 export function openPage(): void {

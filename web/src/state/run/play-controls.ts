@@ -1,4 +1,4 @@
-import { computed, signal } from '@preact/signals';
+import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import { isUp, replicaCount, roleOf } from '../../engine/protocol/packed';
 import { ROLE } from '../../engine/protocol/protocol';
 import type { Frame } from '../../engine/protocol/protocol';
@@ -55,10 +55,23 @@ export interface Ports {
  * is slower than asked, but it never gets ahead of what was shown.
  */
 export class PlayControls {
-  readonly playing = signal(false);
-  readonly speed = signal(OPENING_SPEED);
+  readonly #state = {
+    playing: signal(false),
+    speed: signal(OPENING_SPEED),
+    speedOverride: signal<number | null>(null),
+    wantsGuide: signal(true),
+    isHolding: signal(false),
+  };
+
+  readonly playing: ReadonlySignal<boolean> = this.#state.playing;
+  readonly speed: ReadonlySignal<number> = this.#state.speed;
   /** Replaces the speed while the page plays to a moment by itself; null otherwise. */
-  readonly speedOverride = signal<number | null>(null);
+  readonly speedOverride: ReadonlySignal<number | null> = this.#state.speedOverride;
+  /** False once the reader has chosen a fixed speed, even after a lesson has gone back to the opening rule. */
+  readonly wantsGuide: ReadonlySignal<boolean> = this.#state.wantsGuide;
+  /** Whether the run plays, but time stands still for a sentence. */
+  readonly isHolding: ReadonlySignal<boolean> = this.#state.isHolding;
+
   /**
    * The role that some replica must reach to end the opening: leader, or candidate if elections are to be
    * watched. With Infinity it never ends.
@@ -69,10 +82,6 @@ export class PlayControls {
   stopsAt = Infinity;
 
   guide: Guide | null = null;
-  /** False once the reader has chosen a fixed speed, even after a lesson has gone back to the opening rule. */
-  readonly wantsGuide = signal(true);
-  /** Whether the run plays, but time stands still for a sentence. */
-  readonly isHolding = signal(false);
   /** The fixed speed that the reader has chosen last, as opposed to one that a run asks for. */
   readersSpeed: number | null = null;
 
@@ -95,22 +104,19 @@ export class PlayControls {
 
   constructor(ports: Ports) {
     this.#ports = ports;
-    this.speed.subscribe((speed) => {
-      if (speed !== this.#ruled.peek()) this.#ruled.value = null;
-    });
   }
 
   play(): void {
     if (this.playing.value) return;
-    this.playing.value = true;
+    this.#state.playing.value = true;
     this.#lastTick = null;
     this.#schedule();
   }
 
   pause(): void {
     this.timesPaused++;
-    this.playing.value = false;
-    this.isHolding.value = false;
+    this.#state.playing.value = false;
+    this.#state.isHolding.value = false;
   }
 
   /** Stops time while nobody sees the stage, whether or not the run is playing. Returns a function that ends this. */
@@ -125,22 +131,34 @@ export class PlayControls {
 
   /** Sets the speed that a person has chosen. */
   choose(speed: number): void {
-    this.wantsGuide.value = false;
+    this.#state.wantsGuide.value = false;
     this.fix(speed);
     this.readersSpeed = this.speed.peek();
   }
 
   chooseGuided(): void {
-    this.wantsGuide.value = true;
+    this.#state.wantsGuide.value = true;
     this.readersSpeed = null;
     if (this.#ruled.peek() === null) this.leaveToRule();
+  }
+
+  /** Leaves guided pace, but not the opening rule. Returns a function that brings back the reader's wish. */
+  leaveGuided(): () => void {
+    const wanted = this.wantsGuide.peek();
+    this.#state.wantsGuide.value = false;
+    return () => void (this.#state.wantsGuide.value = wanted);
+  }
+
+  /** Null goes back to the run's own speed. */
+  overrideSpeed(speed: number | null): void {
+    this.#state.speedOverride.value = speed;
   }
 
   /** Sets a fixed speed. This ends the opening rule, even if the rule had set the same speed. */
   fix(speed: number): void {
     this.#ruled.value = null;
-    this.speedOverride.value = null;
-    this.speed.value = Math.min(Math.max(speed, SPEEDS[0] ?? 0), SPEEDS.at(-1) ?? Infinity);
+    this.#state.speedOverride.value = null;
+    this.#state.speed.value = Math.min(Math.max(speed, SPEEDS[0] ?? 0), SPEEDS.at(-1) ?? Infinity);
   }
 
   /** The speed, if a person has chosen it; null if the opening rule did. */
@@ -180,7 +198,7 @@ export class PlayControls {
 
   #rule(speed: number): void {
     this.#ruled.value = speed;
-    this.speed.value = speed;
+    this.#state.speed.value = speed;
   }
 
   #schedule(): void {
@@ -207,7 +225,7 @@ export class PlayControls {
     const pace = this.guide?.pace(real);
     // The guide may have shown a frame that pauses the run.
     if (!this.playing.value) return;
-    this.isHolding.value = pace?.isHeld ?? false;
+    this.#state.isHolding.value = pace?.isHeld ?? false;
 
     const { speed = this.speedOverride.value ?? this.speed.value, from = now, limit = Infinity } = pace ?? {};
     const wanted = real * 1000 * speed + this.#leftOver;

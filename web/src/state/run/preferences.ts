@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { writeStorage, readStorage, SHORTCUTS_OFF_KEY, readStorageOnReload } from '../browser/storage';
 import { playControls } from './run';
 import { SPEEDS } from './play-controls';
+import { readOnly } from '../read-only';
 
 const SPEED_KEY = 'raft-playground.speed';
 
@@ -11,7 +12,7 @@ const UNGUIDED_KEY = 'raft-playground.unguided';
 
 /** The tab keeps the reader's own choice of pace, and the speed for when the page is reloaded. */
 export function syncSpeedToStorage(): void {
-  if (readStorage(UNGUIDED_KEY, 'sessionStorage')) playControls.wantsGuide.value = false;
+  if (readStorage(UNGUIDED_KEY, 'sessionStorage')) playControls.leaveGuided();
   playControls.wantsGuide.subscribe((wants) =>
     writeStorage(UNGUIDED_KEY, wants ? null : 'yes', 'sessionStorage'),
   );
@@ -36,9 +37,13 @@ export function neighbouringSpeed(speed: number, direction: 1 | -1): number {
 // Whether single letters, digits and signs are shortcuts. People who use speech input, or often hit keys by mistake,
 // can switch that off (WCAG 2.1.4).
 
-export const singleKeys = signal(readStorage(SHORTCUTS_OFF_KEY) === null);
+const state = {
+  singleKeys: signal(readStorage(SHORTCUTS_OFF_KEY) === null),
+};
+
+export const { singleKeys } = readOnly(state);
 
 export function setSingleKeys(on: boolean): void {
-  singleKeys.value = on;
+  state.singleKeys.value = on;
   writeStorage(SHORTCUTS_OFF_KEY, on ? null : 'true');
 }

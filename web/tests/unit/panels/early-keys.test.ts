@@ -1,7 +1,7 @@
 /** Keys that are pressed before the cluster runs. */
 import { expect, test, vi } from 'vitest';
 import { bufferKeys, takeBufferedKeys } from '../../../src/app/start/early-keys';
-import { playing } from '../../../src/state/run/run';
+import { pause, play } from '../../../src/state/run/run';
 
 test('keys are replayed once each, in the order of their last press', () => {
   let press: (event: Partial<KeyboardEvent>) => void = () => undefined;
@@ -18,21 +18,22 @@ test('a buffered Space is dropped if the run has started or paused by itself', (
   let press: (event: Partial<KeyboardEvent>) => void = () => undefined;
   vi.stubGlobal('addEventListener', (_: string, take: typeof press) => (press = take));
   vi.stubGlobal('removeEventListener', () => undefined);
+  vi.stubGlobal('requestAnimationFrame', () => 0);
   for (const [before, after, taken] of [
     [true, true, 1],
     [false, false, 1],
     [false, true, 0],
     [true, false, 0],
   ] as const) {
-    playing.value = before;
+    (before ? play : pause)();
     bufferKeys();
     press({ key: ' ' });
-    playing.value = after;
+    (after ? play : pause)();
     expect(
       takeBufferedKeys().filter(({ key }) => key === ' '),
       `${before}, then ${after}`,
     ).toHaveLength(taken);
   }
-  playing.value = false;
+  pause();
   vi.unstubAllGlobals();
 });

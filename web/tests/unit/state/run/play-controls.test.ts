@@ -225,13 +225,6 @@ describe('the opening rule', () => {
     page.playControls.follow(leader, null);
     expect(page.playControls.speed.value).toBe(SETTLED_SPEED);
   });
-
-  test('also ends when the signal is set directly', () => {
-    page.playControls.speed.value = 5;
-    page.playControls.follow(leader, null);
-    page.playControls.begin();
-    expect(page.playControls.speed.value).toBe(5);
-  });
 });
 
 describe('speeds', () => {
