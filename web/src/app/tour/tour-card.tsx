@@ -8,19 +8,14 @@ import { findActivity } from '../../site/catalog';
 import { ActivityFrame } from '../../site/frame';
 import { narration } from '../../state/run/run';
 import { hasLeftStory } from '../../state/controls/story';
-import { isPastCaption, isWalking, watchCaptionAgain } from '../../state/controls/tour';
+import { watchCaptionAgain } from '../../state/controls/tour';
+import { isPastCaption } from '../../state/controls/captions';
+import { isWalking } from '../../state/controls/play-to';
 import { isFocusFree } from '../../ui/focus';
 import css from './tour-card.css?inline';
-import {
-  CaptionCount,
-  CaptionText,
-  closeCard,
-  NextCaption,
-  PreviousCaption,
-  tourIdOf,
-  tourPosition,
-  type TourPosition,
-} from './tour-parts';
+import { closeCard, tourIdOf } from './bundled-tour';
+import { CaptionCount, CaptionText, NextCaption, PreviousCaption } from './tour-parts';
+import { tourPosition, type TourPosition } from './tour-position';
 
 addStyles(guideCss);
 addStyles(css);

@@ -424,8 +424,9 @@ test('between two captions, "Watch again" repeats that stretch, even after a dou
   const captions = [100, 400].map((at_ms) => ({ at_ms, text: `At ${at_ms}.` }));
   const page = await guidedPage({ ...ORDERLY, captions });
   const tour = await import('../../../src/state/controls/tour');
+  const shown = await import('../../../src/state/controls/captions');
   const stop = tour.syncTour();
-  await page.watch(LONG, () => tour.captions.value.length > 0);
+  await page.watch(LONG, () => shown.captions.value.length > 0);
   await page.watch(LONG, ({ frame }) => frame.now > 200_000);
   page.run.pause();
 

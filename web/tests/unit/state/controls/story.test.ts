@@ -10,6 +10,7 @@ import { realPage } from '../../real-page';
 const page = await realPage();
 const { run, moment } = page;
 const tour = await import('../../../../src/state/controls/tour');
+const shown = await import('../../../../src/state/controls/captions');
 const { backToStory, hasLeftStory } = await import('../../../../src/state/controls/story');
 const { followsStory } = await import('../../../../src/app/story/beats');
 const { exportRun } = await import('../../../../src/state/run/export-run');
@@ -25,12 +26,12 @@ interface Written {
 
 const parsed = (text: string) => JSON.parse(text) as Written;
 const until = (holds: () => boolean) => vi.waitUntil(holds, { timeout: 60_000, interval: 1 });
-const hasEnded = () => tour.captions.value.length > 0 && tour.captions.value.every(({ at }) => at !== null);
+const hasEnded = () => shown.captions.value.length > 0 && shown.captions.value.every(({ at }) => at !== null);
 
 async function openStory(text: string): Promise<number[]> {
   await run.open(text, { to: 0 });
   await until(hasEnded);
-  return tour.captions.value.map(({ at }) => at!);
+  return shown.captions.value.map(({ at }) => at!);
 }
 
 const PUT = { do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'y', value: '1' } as const;
@@ -76,7 +77,7 @@ test.for(stories)('no caption of $id survives a change (seed $seed)', async ({ t
     if (isRefused) continue;
     accepted += 1;
     const exported = parsed(await exportRun());
-    expect(tour.captions.value, action.do).toEqual([]);
+    expect(shown.captions.value, action.do).toEqual([]);
     expect(exported.captions, action.do).toBeUndefined();
     expect(exported.actions!.at(-1)!.at_ms * 1000, action.do).toBeCloseTo(run.actions.value[0]!.at);
     await backToStory();
@@ -92,10 +93,10 @@ test.for(stories)('no caption of $id survives a change (seed $seed)', async ({ t
     () => run.open(scenarioWith(cluster, text, settings)),
   ]) {
     await moment.goTo(times.at(-1)!);
-    expect([page.hash(), tour.latest.value]).toEqual([ending, times.length]);
+    expect([page.hash(), shown.latest.value]).toEqual([ending, times.length]);
     await change();
     await moment.goTo(at);
-    expect([hasLeftStory.value, tour.captions.value]).toEqual([true, []]);
+    expect([hasLeftStory.value, shown.captions.value]).toEqual([true, []]);
     await backToStory();
     await until(hasEnded);
   }
@@ -146,6 +147,6 @@ test('a run that was stored with the whole script keeps it, without the captions
   const actions = [{ at: 730_000, action: PUT }];
   await run.open(await scenario('figure-8')!.load(), { actions, to: 1_000_000 });
   await holds('S5.role = leader and not S1.up');
-  expect(tour.captions.value).toEqual([]);
+  expect(shown.captions.value).toEqual([]);
   expect(await fragmentOf((await page.onScreen.runOnScreen())!)).toMatch(/^#3\./);
 });

@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type * as Captions from '../../../../src/state/controls/captions';
 import type * as Tour from '../../../../src/state/controls/tour';
 import { scenarios } from '../../../../src/state/run/scenario-list';
 import { realPage, type RealPage } from '../../real-page';
 
 let page: RealPage;
 let tour: typeof Tour;
+let shown: typeof Captions;
 let stop: () => void;
 
 const TALE = {
@@ -28,9 +30,9 @@ const TALE = {
 /** Vitest's own limit of a second would fail on a busy machine. */
 const until = (holds: () => void) => vi.waitFor(holds, { timeout: 60_000 });
 
-const texts = (): string[] => tour.captions.value.map(({ text }) => text);
-const said = (): string | undefined => texts()[tour.latest.value - 1];
-const moments = (): (number | null)[] => tour.captions.value.map(({ at }) => at);
+const texts = (): string[] => shown.captions.value.map(({ text }) => text);
+const said = (): string | undefined => texts()[shown.latest.value - 1];
+const moments = (): (number | null)[] => shown.captions.value.map(({ at }) => at);
 const found = (many = TALE.captions.length) =>
   until(() => expect(moments().filter((at) => at !== null)).toHaveLength(many));
 
@@ -45,6 +47,7 @@ async function plays(): Promise<void> {
 beforeEach(async () => {
   page = await realPage();
   tour = await import('../../../../src/state/controls/tour');
+  shown = await import('../../../../src/state/controls/captions');
   stop = tour.syncTour();
 });
 
@@ -101,7 +104,7 @@ describe('the captions of a scenario', () => {
     await page.run.open(JSON.stringify(TALE), { to: 0 });
     await found();
     await page.run.open(JSON.stringify({ replicas: 3 }));
-    expect(tour.captions.value).toEqual([]);
+    expect(shown.captions.value).toEqual([]);
   });
 });
 
