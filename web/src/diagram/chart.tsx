@@ -22,6 +22,7 @@ import {
   limits,
   rows,
   see,
+  resize,
   size,
   span,
   stopFollowing,
@@ -91,7 +92,7 @@ export function Chart() {
 /** Tracks the available size. */
 function measures(field: HTMLElement): () => void {
   const observer = new ResizeObserver(() => {
-    size.value = { width: Math.max(field.clientWidth - GUTTER, 50), height: field.clientHeight };
+    resize(Math.max(field.clientWidth - GUTTER, 50), field.clientHeight);
   });
   observer.observe(field);
   return () => observer.disconnect();

@@ -14,9 +14,20 @@ import type { Drawing, Marks } from './draw';
 import { arrowsSeen } from './lines';
 import { rowsOf } from './rows';
 import { operationOf } from './descriptions';
+import { readOnly } from '../state/read-only';
 
-/** The size of the row area, in pixels. */
-export const size = signal({ width: 0, height: 0 });
+const state = {
+  /** The size of the row area, in pixels. */
+  size: signal({ width: 0, height: 0 }),
+  /** The id of the message under the keyboard cursor. */
+  cursor: signal<number | null>(null),
+};
+
+export const { size, cursor } = readOnly(state);
+
+export function resize(width: number, height: number): void {
+  state.size.value = { width, height };
+}
 
 /** One bit for each client that has no row: it has asked nothing, and no arrow points at it. */
 const idle = computed(() => {
@@ -134,14 +145,11 @@ export const wanted = computed<Wanted | null>(() => {
   };
 });
 
-/** The id of the message under the keyboard cursor. */
-export const cursor = signal<number | null>(null);
-
 // The cursor and the chosen range mean nothing in another run.
 effect(() => {
   if (runsSeen.value === 0) return;
   chosen.value = null;
-  cursor.value = null;
+  state.cursor.value = null;
 });
 
 effect(() => {
@@ -222,7 +230,7 @@ export function step(by: 1 | -1): number {
 
 /** Moves the cursor to a message and scrolls it into view. */
 export function moveCursorTo(of: Stretch, at: number): void {
-  cursor.value = of.arrows[at + ARROW.ID]!;
+  state.cursor.value = of.arrows[at + ARROW.ID]!;
   const [sent, ends] = [of.arrows[at + ARROW.SENT]!, of.arrows[at + ARROW.ENDS]!];
   see(within(showing(span.peek(), sent, ends, limits.peek()), limits.peek()));
 }

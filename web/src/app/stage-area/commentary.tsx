@@ -1,7 +1,8 @@
 /** The line below the stage: a broken invariant, how to cut, the scenario's captions, or else the latest event. */
 import { useEffect } from 'preact/hooks';
 import { hasLeftStory } from '../../state/controls/story';
-import { captions, syncTour } from '../../state/controls/tour';
+import { syncTour } from '../../state/controls/tour';
+import { captions } from '../../state/controls/captions';
 import type { Violation } from '../../engine/protocol/protocol';
 import { addStyles } from '../../add-styles';
 import { ms, withoutMicroseconds } from '../../ui/format';
@@ -19,7 +20,7 @@ import { RepairBar, RepairButton } from '../../stage/view/repair-bar';
 import { repairFocus } from '../../stage/view/repair-steps';
 import { stageChoice } from '../../stage/labels/layers';
 import { layoutOptions, stageLayout } from '../../stage/view/stage-view';
-import { tool } from '../../stage/input/tool';
+import { stopCutting, tool } from '../../stage/input/tool';
 import { scrolledTo, scrollLogsTo } from '../../state/controls/view-choice';
 import { linkedRun, linkFailure } from '../../state/run/linked-run';
 import { can, frame, lastMove, notifyAboutMoment, playback } from '../../state/run/run';
@@ -44,7 +45,7 @@ export function Commentary() {
       {Note && <Note />}
       {tool.value === 'cut' ? (
         <p class="hint" role="status">
-          Draw a line across links to cut them.<button onClick={() => (tool.value = 'select')}>Done</button>
+          Draw a line across links to cut them.<button onClick={stopCutting}>Done</button>
         </p>
       ) : null}
       {repairFocus.value && <RepairBar />}

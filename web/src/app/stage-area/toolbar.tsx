@@ -20,10 +20,10 @@ import { importOrNotify } from '../../state/browser/parts';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
 import { shortened } from '../../stage/draw/text';
-import { tool } from '../../stage/input/tool';
+import { startCutting } from '../../stage/input/tool';
+import { captions } from '../../state/controls/captions';
 import { changedFrame, clients } from '../../state/run/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../../stage/guide/narration';
-import { captions } from '../../state/controls/tour';
 import { act, can, hasOwnMachine, playback, settings, notifyAboutMoment } from '../../state/run/run';
 import { forbids } from '../../state/controls/offers';
 import { nextGet, nextPut, sendRequest } from '../../panels/client/quick-request';
@@ -75,7 +75,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
         text: 'Cut links',
         shortcut: 'X',
         not: limits?.kinds('cut'),
-        run: () => (tool.value = 'cut'),
+        run: startCutting,
       },
       {
         text: 'Partition…',

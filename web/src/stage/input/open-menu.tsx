@@ -11,7 +11,7 @@ import { editRegions } from '../../state/places/settings-sheet';
 import { frame, shownName } from '../../state/run/run';
 import { Icon } from '../../ui/icons';
 import { clamp, zoomOf } from '../layout/geometry';
-import { target, type Target } from './tool';
+import { closeMenu, type Target } from './tool';
 import css from './open-menu.css?inline';
 import {
   isCut,
@@ -44,18 +44,18 @@ export function OpenMenu({ at }: { at: Target }) {
     menu.showPopover();
     // Do not leave this to the browser: after a long press, it would close the menu as soon as the finger is lifted.
     const pressed = (event: PointerEvent): void => {
-      if (event.target instanceof Node && !menu.contains(event.target)) target.value = null;
+      if (event.target instanceof Node && !menu.contains(event.target)) closeMenu();
     };
     // After a resize the menu would be beside something else.
-    const resized = (): void => void (target.value = null);
+    window.addEventListener('resize', closeMenu);
     document.addEventListener('pointerdown', pressed, true);
-    window.addEventListener('resize', resized);
     return () => {
       document.removeEventListener('pointerdown', pressed, true);
-      window.removeEventListener('resize', resized);
+      window.removeEventListener('resize', closeMenu);
       if (document.activeElement === document.body || menu.contains(document.activeElement)) refocus(before);
     };
   }, [at]);
+
   const opened = submenu.value;
   useLayoutEffect(() => {
     const menu = root.current!;
@@ -66,6 +66,7 @@ export function OpenMenu({ at }: { at: Target }) {
     const buttons = [...menu.querySelectorAll('button')];
     (buttons.find(({ dataset }) => dataset['opens'] === lastOpened.current) ?? buttons[0])?.focus();
   }, [at, opened]);
+
   const now = frame.peek();
   const title =
     at.kind === 'replica'
@@ -73,6 +74,7 @@ export function OpenMenu({ at }: { at: Target }) {
       : at.ends.map((end) => shownName(replicaName(end))).join(' – ');
   const all = now ? (at.kind === 'replica' ? forReplica(now, at.name) : [forLink(now, at.ends)]) : [];
   const groups = opened ? [opened.offers] : all.map(offeredOf).filter((items) => items.length > 0);
+
   const open = (item: Submenu): void => {
     lastOpened.current = item.text;
     submenu.value = item;
@@ -83,6 +85,7 @@ export function OpenMenu({ at }: { at: Target }) {
       submenu.value = null;
     } else moveInMenu(event);
   };
+
   return (
     <div ref={root} class="scene-menu" popover="manual">
       <p class="scene-menu-title" aria-hidden="true">
@@ -122,7 +125,7 @@ function OfferItem({ offer }: { offer: Offer }) {
       role="menuitem"
       tabIndex={-1}
       onClick={() => {
-        target.value = null;
+        closeMenu();
         take(offer);
       }}
     >
@@ -133,7 +136,7 @@ function OfferItem({ offer }: { offer: Offer }) {
 
 function EditLinkItem({ ends }: { ends: [number, number] }) {
   const edit = (): void => {
-    target.value = null;
+    closeMenu();
     editRegions({ link: linkNames(ends) });
   };
 
@@ -221,7 +224,7 @@ function moveInMenu(event: KeyboardEvent): void {
     End: items.length - 1,
   };
   const to = steps[event.key];
-  if (event.key === 'Escape') target.value = null;
+  if (event.key === 'Escape') closeMenu();
   if (event.key === 'Tab' || event.key === 'Escape') event.preventDefault();
   if (to === undefined) return;
   event.preventDefault();

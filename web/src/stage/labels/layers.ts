@@ -1,6 +1,7 @@
 /** What the stage and the logs show. A lesson, tour or figure can choose less than everything. */
 
 import { signal } from '@preact/signals';
+import { readOnly } from '../../state/read-only';
 
 /** The mechanisms that are drawn. Each appears only while it has something to show. */
 export const LAYERS = ['store', 'answers', 'lease', 'votes', 'repair', 'commit'] as const;
@@ -25,13 +26,17 @@ export interface StageChoice {
 
 export const hasLayer = ({ layers }: StageChoice, layer: Layer): boolean => layers?.includes(layer) ?? true;
 
-/** The choice for the page's own stage. */
-export const stageChoice = signal<StageChoice>({});
+const state = {
+  /** The choice for the page's own stage. */
+  stageChoice: signal<StageChoice>({}),
+};
+
+export const { stageChoice } = readOnly(state);
 
 /** Applies a choice until the returned function is called, or until another choice replaces it. */
 export function showOnly(choice: StageChoice): () => void {
-  stageChoice.value = choice;
+  state.stageChoice.value = choice;
   return () => {
-    if (stageChoice.peek() === choice) stageChoice.value = {};
+    if (stageChoice.peek() === choice) state.stageChoice.value = {};
   };
 }

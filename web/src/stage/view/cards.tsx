@@ -6,7 +6,7 @@ import { editRegions } from '../../state/places/settings-sheet';
 import { showDialog } from '../../ui/dialogs';
 import { frame, playControls } from '../../state/run/run';
 import { embedded } from '../../state/browser/storage';
-import { captionAt } from '../../state/controls/tour';
+import { captionAt } from '../../state/controls/captions';
 import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../labels/stage-labels';
 import { Shapes } from '../draw/svg';
 import { comparisonOf } from '../labels/tray-labels';
@@ -14,8 +14,9 @@ import type { Box } from '../layout/geometry';
 import { scrollbarBox } from '../layout/log-window';
 import type { Comparison } from '../scene/scene';
 import { networkSentences } from '../network/network';
+import { reportFactOptions, reportGuide, reportLabels } from './late-parts';
 import { factFrame, logOptions, told } from './shown-facts';
-import { factOptions, holdsCaption, placedLabels, shownStage, stageLayout, toldStep } from './stage-view';
+import { shownStage, stageLayout } from './stage-view';
 import { tool } from '../input/tool';
 import { hasTypeface } from './typeface';
 
@@ -40,15 +41,14 @@ const labels = computed(() => {
 export const cardSentences = computed(() => contents.value[0].map(({ sentence }) => sentence));
 
 // A component's effect would run a picture too late.
-effect(() => void (toldStep.value = told.value));
 effect(() => {
   const held = playControls.isHolding.value ? frame.value : null;
-  holdsCaption.value = held !== null && captionAt(held) !== undefined;
+  reportGuide(told.value, held !== null && captionAt(held) !== undefined);
 });
 
 export function Cards() {
-  useSignalEffect(() => void (placedLabels.value = labels.value));
-  useSignalEffect(() => void (factOptions.value = logOptions.value));
+  useSignalEffect(() => reportLabels(labels.value));
+  useSignalEffect(() => reportFactOptions(logOptions.value));
 
   const cards = labels.value?.cards ?? [];
   const buttons = canEditRegions.value && tool.value === 'select' ? cards.filter(({ button }) => button) : [];

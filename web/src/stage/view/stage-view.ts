@@ -9,8 +9,8 @@ import { carries, replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run/run';
 import { hovered, selected, watchEntries, type Hover } from '../../state/run/selection';
-import type { PlacedLabels, ShownStage } from '../labels/stage-labels';
-import type { FactOptions } from '../labels/facts';
+import type { ShownStage } from '../labels/stage-labels';
+import { readOnly } from '../../state/read-only';
 import { sceneOf } from '../replicas/frame-scene';
 import { stageChoice } from '../labels/layers';
 import { boxedRegions } from '../layout/boxed-regions';
@@ -42,6 +42,7 @@ import {
   showsMarkers,
   wantedView,
 } from '../../state/controls/view-choice';
+import { factOptions, holdsCaption, placedLabels, toldStep, typefaceFile } from './late-parts';
 
 export interface Parts {
   root: HTMLElement;
@@ -52,21 +53,16 @@ export interface Parts {
   stroke: SVGPolylineElement;
 }
 
-/** Where replicas and clients are, for the buttons that stand beside them. */
-export const stageLayout = signal<Layout | null>(null);
+const state = {
+  /** Where replicas and clients are, for the buttons that stand beside them. */
+  stageLayout: signal<Layout | null>(null),
+  /** What the stage shows. `cards.tsx` lays out the labels for it. */
+  shownStage: signal<ShownStage | null>(null),
+  /** What the painter was last given. */
+  stageMoment: signal<StageMoment | null>(null),
+};
 
-/** The labels load later. `cards.tsx` lays them out for what the stage shows, and reports their places. */
-export const shownStage = signal<ShownStage | null>(null);
-export const placedLabels = signal<PlacedLabels | null>(null);
-
-export const factOptions = signal<FactOptions>({});
-
-/** The guide loads later too. `cards.tsx` reports its step, and whether time holds on a caption. */
-export const toldStep = signal<Picture['told']>(undefined);
-export const holdsCaption = signal(false);
-
-/** What the painter was last given. */
-export const stageMoment = signal<StageMoment | null>(null);
+export const { stageLayout, shownStage, stageMoment } = readOnly(state);
 
 const hidesLogs = computed(() => stageChoice.value.logs === false || frame.value?.hasNoLogs === true);
 const hasLetters = computed(() => stageChoice.value.letters !== undefined);
@@ -81,9 +77,6 @@ export const layoutOptions = computed((): LayoutOptions => ({
 }));
 
 export const circleName = (row: number): string => shownName(replicaName(row), 10);
-
-/** The font file, once it has loaded. The painter's worker has fonts of its own. */
-export const typefaceFile = signal<ArrayBuffer | null>(null);
 
 export class StageView {
   readonly #root: HTMLElement;
@@ -243,7 +236,7 @@ export class StageView {
     this.#circles.replaceChildren(...plainCircles(this.#layout));
     this.#nodes.place(this.#layout);
     this.#nodes.show(now);
-    stageLayout.value = this.#layout;
+    state.stageLayout.value = this.#layout;
     this.#ask();
   }
 
@@ -297,7 +290,11 @@ export class StageView {
     const hasNewNetwork = this.#showNetwork(now);
     const hasNewRoles = this.#nodes.show(now);
     if (this.#network && (hasNewNetwork || hasNewRoles)) {
-      shownStage.value = { layout: this.#layout, network: this.#network, replicas: this.#nodes.labels() };
+      state.shownStage.value = {
+        layout: this.#layout,
+        network: this.#network,
+        replicas: this.#nodes.labels(),
+      };
     }
 
     const pick = selected.peek();
@@ -321,7 +318,7 @@ export class StageView {
     this.#dropped = [];
 
     const labels = placedLabels.peek() ?? NO_LABELS;
-    stageMoment.value = { layout: this.#layout, scene: this.#scene!, picture, labels };
+    state.stageMoment.value = { layout: this.#layout, scene: this.#scene!, picture, labels };
   }
 }
 
@@ -375,3 +372,5 @@ function joined(parts: readonly Float64Array[]): Float64Array {
   }
   return whole;
 }
+
+export { placedLabels, typefaceFile } from './late-parts';

@@ -4,7 +4,7 @@ import address from '@fontsource-variable/source-sans-3/files/source-sans-3-lati
 import { computed } from '@preact/signals';
 import { addTypeface } from '../painter/add-typeface';
 import { forgetWidths } from '../draw/text';
-import { typefaceFile } from './stage-view';
+import { reportTypeface, typefaceFile } from './late-parts';
 
 /** Drawings measure their texts again when this changes. */
 export const hasTypeface = computed(() => typefaceFile.value !== null);
@@ -14,7 +14,7 @@ async function load(): Promise<void> {
   const file = await (await fetch(address)).arrayBuffer();
   await addTypeface(document.fonts, file);
   forgetWidths();
-  typefaceFile.value = file;
+  reportTypeface(file);
 }
 
 // The page works just as well in the system's font.
