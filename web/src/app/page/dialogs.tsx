@@ -1,7 +1,7 @@
 /** The open dialog. None is part of the first load. */
 import { openDialog } from '../../ui/dialogs';
 import { onDemand } from '../../ui/on-demand';
-import { BINDINGS } from './keys';
+import { BINDINGS } from './shortcuts';
 import { useEffect, useRef } from 'preact/hooks';
 import { CutGroups } from '../../panels/controls/cut-groups';
 import { HelpDialog, type KeyName } from '../../panels/page/help';

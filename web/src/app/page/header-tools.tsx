@@ -7,7 +7,7 @@ import { isGuided } from '../../state/places/activity-card';
 import { startSearch } from '../../site/search-box';
 import { SEARCH_HINT } from '../../site/sections';
 import { leaveActivity } from '../../state/learner/learning';
-import { theme, type Theme } from '../../state/browser/theme';
+import { chooseTheme, theme, type Theme } from '../../state/browser/theme';
 import { closeDialog, openPlace, showDialog } from '../../ui/dialogs';
 import { ManualLink } from '../../ui/manual-link';
 import { manualAddress } from '../../ui/manual-topics';
@@ -31,7 +31,7 @@ export function HeaderTools() {
   const items = [
     isPhone && { text: 'Help', run: () => open(manualAddress('home'), '_blank', 'noopener') },
     { text: 'Play the introduction', run: playIntroduction },
-    { text: `Theme: ${theme.value}`, run: () => (theme.value = NEXT_THEME[theme.value]) },
+    { text: `Theme: ${theme.value}`, run: () => chooseTheme(NEXT_THEME[theme.value]) },
     !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => showDialog('help') },
     { text: 'About and license', run: () => open(manualAddress('about'), '_blank', 'noopener') },
   ];

@@ -1,206 +1,12 @@
-/** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
-import { replicaName } from '../../engine/protocol/packed';
-import { hasCutLinks } from '../../state/controls/broken';
-import { redo, stepBack, undo, jumpTo } from '../../state/run/moment';
-import { importOrNotify } from '../../state/browser/parts';
-import {
-  act,
-  actionsShown,
-  can,
-  frame,
-  hasOwnMachine,
-  playback,
-  step,
-  toggle,
-  playControls,
-} from '../../state/run/run';
-import { clearSelection, closeAnswer, inspectReplica, question, selected } from '../../state/run/selection';
-import { neighbouringSpeed, singleKeys } from '../../state/run/preferences';
-import { tool } from '../../stage/input/tool';
-import {
-  closePanel,
-  isSeen,
-  view,
-  splitBottomPanel,
-  toggleBottomPanel,
-} from '../../panels/layout/open-panels';
-import { focusRequestField, typeAhead } from '../../panels/layout/request-field';
-import { inStory, endIntroduction } from '../../state/places/introduction';
-import { presenting } from '../../state/places/presenting';
-import { toggleSettings, closeSettings } from '../../state/places/settings-sheet';
-import { showDialog, showPlace, closeDialog, toggleDialog } from '../../ui/dialogs';
-import { openDialog, openPlace, type DialogName } from '../../ui/dialogs';
-import type { KeyName } from '../../panels/page/help';
-import { startOver } from '../../panels/settings/start-over';
-import { copyLink } from '../../panels/share/copy-link';
-import { toNextCaption } from '../../state/controls/tour';
-import { replicaIndex } from '../../panels/page/cluster-status';
-import { replicaOffers, take, type ReplicaOffer } from '../../state/controls/offers';
-import { hideBar } from '../stage-area/near';
+/** Decides whether a key press is a shortcut, or belongs to a field, a control or a dialog. */
+import { redo, undo } from '../../state/run/moment';
+import { singleKeys } from '../../state/run/preferences';
+import { typeAhead } from '../../panels/layout/request-field';
+import { openPlace } from '../../ui/dialogs';
 import { leaveControl } from '../../ui/focus';
 import { isInputMethodKey } from '../../ui/input-method';
-
-const presenter = () => importOrNotify(() => import('../../panels/presenter/presenter'));
-
-interface Binding {
-  /** Values of `KeyboardEvent.key`. */
-  on: string[];
-  run(key: string): void;
-}
-
-/** The replica focused on the stage, else the selected one. */
-function chosenReplica(): string | null {
-  const focused = document.activeElement?.closest<SVGElement>('.replica')?.dataset['name'];
-  if (focused !== undefined) return focused;
-  const pick = selected.peek();
-  return pick?.kind === 'replica' ? pick.name : null;
-}
-
-function chosenMessage(): number | null {
-  const pick = selected.peek();
-  return pick?.kind === 'message' ? pick.id : null;
-}
-
-function withReplica(which: ReplicaOffer): () => void {
-  return () => {
-    const [name, now] = [chosenReplica(), frame.peek()];
-    if (!name || !now) return;
-
-    // The frame may not show the key before this one yet, such as the restart before a timeout.
-    const offer = replicaOffers(now, name)[which];
-    if (offer.not) void actionsShown().then(() => take(replicaOffers(frame.peek() ?? now, name)[which]));
-    else take(offer);
-
-    // Do not hide the bar while it has the focus.
-    if (!document.activeElement?.closest('.near')) hideBar();
-  };
-}
-
-/** Avoids recording a no-op action when nothing is cut. */
-function healAll(): void {
-  const now = frame.peek();
-  if (now && hasCutLinks(now)) void act({ do: 'heal' });
-}
-
-function choose(key: string): void {
-  const name = replicaName(Number(key) - 1);
-  if (replicaIndex(frame.peek(), name) < 0) return;
-  inspectReplica(name);
-  // Shortcuts act on the focused replica, so the focus must follow the selection.
-  if (document.activeElement?.closest('.replica'))
-    document.querySelector<SVGElement>(`.replica[data-name="${name}"]`)?.focus();
-}
-
-/** Opens a dialog if the run supports it, or closes it again. */
-function opens(name: DialogName, isSupported: boolean): void {
-  if (isSupported) toggleDialog(name);
-}
-
-function leave(): void {
-  if (openDialog.value) closeDialog();
-  else if (inStory.value) endIntroduction();
-  else if (document.querySelector('.sheet')) closeSettings();
-  else if (tool.value === 'cut') tool.value = 'select';
-  else if (question.value) closeAnswer();
-  else if (selected.value) clearSelection();
-  else if (view.value) closePanel(view.value);
-  else if (presenting.value) void presenter().then((part) => part?.leavePresenter());
-}
-
-/** Focuses the next region of the page, as F6 does in many programs. */
-function nextRegion(back: boolean): void {
-  const selector = openPlace.peek() ? '.top, .place-body' : '[data-region]';
-  const regions = [...document.querySelectorAll<HTMLElement>(selector)];
-  // The logs can be a region within the stage.
-  const at = regions.findLastIndex((region) => region.contains(document.activeElement));
-  const to = at < 0 ? 0 : (at + (back ? -1 : 1) + regions.length) % regions.length;
-  regions[to]?.focus();
-}
-
-export const BINDINGS: Record<KeyName, Binding> = {
-  play: { on: [' '], run: toggle },
-  step: { on: ['.', 'ArrowRight'], run: () => void step() },
-  stepBack: { on: [',', 'ArrowLeft'], run: () => void stepBack() },
-  jump: { on: ['[', ']'], run: (key) => void jumpTo(key === '[') },
-  undo: { on: ['u'], run: () => void undo() },
-  redo: { on: ['k'], run: () => void redo() },
-  speed: {
-    on: ['+', '=', '-', '−'],
-    run: (key) =>
-      playControls.choose(neighbouringSpeed(playControls.speed.value, key === '+' || key === '=' ? 1 : -1)),
-  },
-  restart: { on: ['r'], run: () => void startOver() },
-  nextCaption: { on: ['n'], run: nextCaption },
-  choose: { on: Array.from('123456789'), run: choose },
-  crash: { on: ['c'], run: withReplica('power') },
-  timeOut: { on: ['t'], run: withReplica('timeOut') },
-  isolate: { on: ['i'], run: withReplica('network') },
-  alignTimers: { on: ['a'], run: () => void act({ do: 'align_timers' }) },
-  spreadTimers: { on: ['e'], run: () => void act({ do: 'spread_timers' }) },
-  deliver: { on: ['Enter'], run: () => withMessage('deliver') },
-  drop: { on: ['d', 'Delete'], run: () => withMessage('drop') },
-  cut: { on: ['x'], run: () => (tool.value = tool.value === 'cut' ? 'select' : 'cut') },
-  groups: { on: ['g'], run: () => opens('groups', can('heal')) },
-  members: { on: ['m'], run: () => opens('members', can('configure')) },
-  heal: { on: ['h'], run: healAll },
-  put: { on: ['p'], run: enterRequest },
-  history: { on: ['y'], run: () => toggleBottomPanel('history') },
-  branches: { on: ['b'], run: () => toggleBottomPanel('branches') },
-  diagram: { on: ['0'], run: () => toggleBottomPanel('diagram') },
-  split: { on: [';'], run: splitBottomPanel },
-  why: { on: ['w'], run: () => void (can('explain') && askOfSelected()) },
-  find: { on: ['f'], run: find },
-  lessons: { on: ['j'], run: () => showPlace('lessons') },
-  grader: { on: ['v'], run: () => showPlace('grader') },
-
-  gallery: { on: ['o', 'q'], run: () => showPlace('gallery') },
-  presenter: { on: ['z'], run: () => void presenter().then((part) => part?.togglePresenter()) },
-  settings: {
-    on: ['s'],
-    run: () => {
-      if (can('tune')) toggleSettings();
-    },
-  },
-  link: { on: ['l'], run: () => void copyLink() },
-  help: { on: ['?'], run: () => showDialog('help') },
-  next: { on: ['F6'], run: () => nextRegion(false) },
-  leave: { on: ['Escape'], run: leave },
-};
-
-/** After a shortcut opens Find, typing does not trigger shortcuts for this long, in real ms. */
-const OPENING = 2000;
-
-/** When a shortcut last opened Find, if that is still waiting for the focus. */
-let opened = -Infinity;
-
-function find(): void {
-  toggleBottomPanel('find');
-  if (isSeen('find')) opened = performance.now();
-}
-
-function enterRequest(): void {
-  if (hasOwnMachine.peek()) return;
-
-  // The introduction ends when a panel opens, but it does not notice a key from before it has loaded.
-  endIntroduction();
-
-  // The forms for students' programs may have no text field.
-  focusRequestField(playback.peek() ? {} : { typed: '' });
-}
-
-/** When presenting, the next step may also be a scripted action. */
-function nextCaption(): void {
-  if (presenting.value) void presenter().then((part) => part?.nextStep());
-  else toNextCaption();
-}
-
-const askOfSelected = async (): Promise<void> =>
-  (await importOrNotify(() => import('../../panels/why/answer')))?.askOfSelected();
-
-function withMessage(what: 'deliver' | 'drop'): void {
-  const message = chosenMessage();
-  if (message !== null) void act({ do: what, message });
-}
+import { takeBufferedKeys } from '../start/early-keys';
+import { BINDINGS, isFindLoading, leave, nextRegion, stopWaitingForFind } from './shortcuts';
 
 /** Elements that take letters as input. */
 const FIELDS =
@@ -215,65 +21,98 @@ const CONTROL_KEYS = new Set([' ', 'Enter', 'ArrowLeft', 'ArrowRight', 'Delete']
 /** Whether the focus was moved by keyboard. Recorded at focus time: on any keydown, `:focus-visible` turns true. */
 let isByKeyboard = true;
 
-export function onFocus({ target }: FocusEvent): void {
-  opened = -Infinity;
+function onFocus({ target }: FocusEvent): void {
+  stopWaitingForFind();
   isByKeyboard = target instanceof Element && target.matches(':focus-visible');
 }
 
 /** Keys that may be held down. */
 const REPEATED = new Set(['.', 'ArrowRight', ',', 'ArrowLeft', '[', ']']);
 
-export function onKey(e: KeyboardEvent): void {
+/** Handles the keys that were pressed while this loaded, and all others until the returned function is called. */
+export function listenToKeys(): () => void {
+  addEventListener('keydown', onKey);
+  addEventListener('focusin', onFocus);
+  for (const event of takeBufferedKeys()) onKey(event);
+
+  return () => {
+    removeEventListener('keydown', onKey);
+    removeEventListener('focusin', onFocus);
+  };
+}
+
+function onKey(e: KeyboardEvent): void {
   if (isInputMethodKey(e)) return;
   // Modal dialogs and menus handle their own keys, and nothing behind them should act.
   if (document.querySelector('dialog:modal, [popover]:popover-open:not(.command-popup)')) return;
+
   // The stage's shortcuts rest while a place hides it.
   if (openPlace.peek() && e.key !== 'F6') {
     if (e.key === 'Escape' && !e.defaultPrevented) leave();
     return;
   }
+
   if ((e.ctrlKey || e.metaKey) && !e.altKey && undoes(e)) return;
   if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey) return;
-  const target = e.target instanceof Element ? e.target : null;
-  const leaves = e.key === 'Escape';
-  if (target?.closest(FIELDS) && e.key !== 'F6') {
-    if (leaves) leaveControl();
-    if (!leaves || !target.closest('.sheet')) return;
+
+  if (!goesToField(e) && !goesToControl(e)) runShortcut(e);
+}
+
+const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
+  target instanceof Element && target.closest(selector) !== null;
+
+/** Whether the key is typed into a field: the one with the focus, or one that is still loading. */
+function goesToField(e: KeyboardEvent): boolean {
+  if (isIn(e, FIELDS) && e.key !== 'F6') {
+    if (e.key !== 'Escape') return true;
+
+    // Esc leaves the field. In a sheet, it also closes the sheet.
+    leaveControl();
+    if (!isIn(e, '.sheet')) return true;
   }
-  if (typeAhead(e.key)) {
-    e.preventDefault();
-    return;
-  }
-  if ((e.key.length === 1 || e.key === 'Enter') && performance.now() - opened < OPENING) {
-    // Space and Enter would press the button that has the focus.
-    e.preventDefault();
-    return;
-  }
-  if (CONTROL_KEYS.has(e.key) && target?.closest(CONTROLS)) {
-    if (e.key !== ' ' || isByKeyboard) return;
-    // Leave the clicked control, or some browsers would press it again on keyup.
+
+  const isText = e.key.length === 1 || e.key === 'Enter';
+  const isTypedAhead = typeAhead(e.key) || (isText && isFindLoading());
+  // Space and Enter would press the button that has the focus.
+  if (isTypedAhead) e.preventDefault();
+  return isTypedAhead;
+}
+
+/** Whether the button or slider with the focus uses the key itself. */
+function goesToControl(e: KeyboardEvent): boolean {
+  if (CONTROL_KEYS.has(e.key) && isIn(e, CONTROLS)) {
+    if (e.key !== ' ' || isByKeyboard) return true;
+
+    // After a click, Space plays. Leave the clicked control, or some browsers would press it again on keyup.
     leaveControl();
   }
-  if (/^Arrow(Left|Right)$/.test(e.key) && target?.closest(SLIDERS)) return;
+  return /^Arrow(Left|Right)$/.test(e.key) && isIn(e, SLIDERS);
+}
+
+function runShortcut(e: KeyboardEvent): void {
   if (e.key === 'F6' && e.shiftKey) {
     e.preventDefault();
     nextRegion(true);
     return;
   }
-  if (e.key.length === 1 && e.key !== ' ' && !singleKeys.peek()) return;
-  const key = e.key.length === 1 ? e.key.toLowerCase() : e.key;
+
+  const isCharacter = e.key.length === 1;
+  if (isCharacter && e.key !== ' ' && !singleKeys.peek()) return;
+
+  const key = isCharacter ? e.key.toLowerCase() : e.key;
   const binding = Object.values(BINDINGS).find(({ on }) => on.includes(key));
   if (!binding) return;
+
   e.preventDefault();
-  if (e.repeat && !REPEATED.has(key)) return;
-  binding.run(key);
+  if (!e.repeat || REPEATED.has(key)) binding.run(key);
 }
 
 /** Handles Ctrl+Z and Ctrl+Shift+Z, except in fields, which have their own undo. */
 function undoes(e: KeyboardEvent): boolean {
   const key = e.key.toLowerCase();
   if (e.defaultPrevented || (key !== 'z' && key !== 'y')) return false;
-  if (e.target instanceof Element && e.target.closest(FIELDS)) return false;
+  if (isIn(e, FIELDS)) return false;
+
   e.preventDefault();
   void (key === 'y' || e.shiftKey ? redo() : undo());
   return true;

@@ -1,9 +1,10 @@
 /** The frame of a place: a page under the header, shown instead of the stage. Its content loads on demand. */
 import type { ComponentType } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
 import { SECTIONS } from '../../site/sections';
 import { importOrNotify } from '../../state/browser/parts';
+import { beginLearning } from '../../state/learner/learning';
 import { playControls } from '../../state/run/run';
 import { PLACES, placeTitle, type PlaceName } from '../../ui/dialogs';
 import { Loading } from '../../ui/loading';
@@ -68,6 +69,7 @@ export function Place({ name }: { name: PlaceName }) {
   // Read before the content's effects run, since they may move the focus.
   const opener = useRef(document.activeElement).current;
   useLayoutEffect(() => playControls.suspend(), []);
+
   useLayoutEffect(() => {
     const place = root.current!;
     // With `:has(.site-place)` instead, any change in the page would restyle all of it.
@@ -83,11 +85,17 @@ export function Place({ name }: { name: PlaceName }) {
       });
     };
   }, []);
+
   useLayoutEffect(() => {
     if (name !== 'practice') return undefined;
     const place = root.current!;
     place.scrollTop = practiceScroll;
     return () => void (practiceScroll = place.scrollTop);
+  }, []);
+
+  useEffect(() => {
+    // Teachers preview their exercises in the students' UI.
+    if (name === 'lessons' || name === 'teach') beginLearning();
   }, []);
 
   const Content = CONTENTS[name];
