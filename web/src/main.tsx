@@ -14,11 +14,13 @@ import { setSubmissionLoader } from './panels/files/own-submission';
 import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/browser/storage';
 import { setActivityLoader } from './state/learner/learning';
+import { setTaskEditorLoader } from './state/places/puzzles';
 import { importOrNotify } from './state/browser/parts';
 import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/state/addresses'));
 setDebuggerLoader(() => import('../debugger/page'));
+setTaskEditorLoader(() => import('./teach/question-editor/open'));
 setProgressLoader(() => import('./lessons/progress-file/on-page'));
 setSubmissionLoader(() => import('./lessons/assignment/continue-submission'));
 

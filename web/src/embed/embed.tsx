@@ -16,7 +16,7 @@ import { showEmbeddedParts } from '../state/controls/view-choice';
 import { StageArea } from '../app/stage-area/stage-area';
 import { lastMove, play, type Move } from '../state/run/run';
 import { question } from '../state/run/selection';
-import { applyTheme, theme } from '../state/browser/theme';
+import { applyTheme, chooseTheme } from '../state/browser/theme';
 import css from './embed.css?inline';
 import { parametersOf, type Panel, type Parameters } from './parameters';
 import { panelNamed } from '../app/page/panels';
@@ -38,7 +38,7 @@ const BELOW = ['diagram', 'history'] as const;
 
 export function show(root: HTMLElement): void {
   const { panels, theme: asked, wrong } = parametersOf(location.search);
-  theme.value = asked;
+  chooseTheme(asked);
   showEmbeddedParts({ hasStage: panels.includes('stage'), hasLogs: panels.includes('logs') });
   root.classList.add('embed');
   root.dataset['sentence'] = String(panels.includes('sentence'));

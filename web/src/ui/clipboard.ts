@@ -1,9 +1,14 @@
 /** Copies texts, or shows them if the browser does not let the page copy. */
 import { signal } from '@preact/signals';
 import { showDialog } from './dialogs';
+import { readOnly } from '../state/read-only';
 
-/** A text to copy by hand, and what it is, such as "The link to this moment". */
-export const byHand = signal({ what: '', text: '' });
+const state = {
+  /** A text to copy by hand, and what it is, such as "The link to this moment". */
+  byHand: signal({ what: '', text: '' }),
+};
+
+export const { byHand } = readOnly(state);
 
 /**
  * Copies a text once it is ready, unless it turns out to be null. Returns whether it was copied.
@@ -38,6 +43,6 @@ export async function copied(text: Promise<string | null>): Promise<boolean> {
 
 /** Shows a text, selected, for users to copy themselves. */
 export function copyByHand(what: string, text: string): void {
-  byHand.value = { what, text };
+  state.byHand.value = { what, text };
   showDialog('copy');
 }

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
-import { closeDialog, isModal } from './dialogs';
+import { closeDialog, noteModal } from './dialogs';
 import css from './dialogs.css?inline';
 import { Icon } from './icons';
 import { ManualLink } from './manual-link';
@@ -41,20 +41,21 @@ export function Dialog({
   const id = useId();
   /** A text selection may end on the backdrop, so only a press that began there closes the dialog. */
   const beside = useRef(false);
+
+  useEffect(() => (isSheet ? undefined : noteModal()), []);
   useEffect(() => {
     const [dialog, before] = [box.current!, document.activeElement];
     if (isSheet) dialog.show();
     else dialog.showModal();
-    if (!isSheet) isModal.value = true;
     // Focus the dialog, not its first button, so that screen readers start with the title.
     (dialog.querySelector<HTMLElement>('[autofocus]') ?? dialog).focus();
     return () => {
-      if (!isSheet) isModal.value = false;
       // Something opened from the dialog may have taken the focus.
       const now = document.activeElement;
       if (before instanceof HTMLElement && (now === document.body || dialog.contains(now))) before.focus();
     };
   }, []);
+
   return (
     <dialog
       ref={box}

@@ -33,16 +33,16 @@ const state = {
   openDialog: signal<DialogName | null>(null),
   /** Replaces the place's title while the place shows an activity of another kind, such as a level. */
   placeTitle: signal<string | null>(null),
+  /** Whether a modal dialog is on screen. It may also stand over a place. */
+  isModal: signal(false),
 };
 
-export const { openDialog, placeTitle } = state;
+export const { openDialog, placeTitle, isModal } = state;
 
 export const openPlace = computed(() => {
   const name = openDialog.value;
   return name !== null && name in PLACES ? (name as PlaceName) : null;
 });
-
-export const isModal = signal(false);
 
 /** Replaces the dialog or place that is open. */
 export function showDialog(name: Exclude<DialogName, PlaceName>): void {
@@ -67,4 +67,10 @@ export function toggleDialog(name: DialogName): void {
 export function retitlePlace(title: string): () => void {
   state.placeTitle.value = title;
   return () => void (state.placeTitle.value = null);
+}
+
+/** Returns the function to call when the modal dialog is gone. */
+export function noteModal(): () => void {
+  state.isModal.value = true;
+  return () => void (state.isModal.value = false);
 }

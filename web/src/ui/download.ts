@@ -1,11 +1,16 @@
 import { signal } from '@preact/signals';
+import { readOnly } from '../state/read-only';
 
-/** An embed offers it in another way too, because its frame may block downloads without telling us. */
-export const lastDownload = signal<{ name: string; file: Blob } | null>(null);
+const state = {
+  /** An embed offers it in another way too, because its frame may block downloads without telling us. */
+  lastDownload: signal<{ name: string; file: Blob } | null>(null),
+};
+
+export const { lastDownload } = readOnly(state);
 
 export function download(name: string, type: string, content: string | Blob): void {
   const file = new Blob([content], { type });
-  lastDownload.value = { name, file };
+  state.lastDownload.value = { name, file };
 
   const url = URL.createObjectURL(file);
   const link = document.createElement('a');

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { isProgressFile } from '../files/progress-file';
-import { passedProgress } from '../state/places/passed-progress';
+import { openProgress } from '../state/learner/progress-file';
 
 interface DropHereProps {
   take(transfer: DataTransfer): void;
@@ -22,7 +22,7 @@ async function takeUnlessProgress(transfer: DataTransfer, take: DropHereProps['t
   // The browser empties the event's own transfer while the file is read.
   const copy = new DataTransfer();
   copy.items.add(file);
-  if (await isProgressFile(file)) passedProgress.value = file;
+  if (await isProgressFile(file)) await openProgress(file);
   else take(copy);
 }
 

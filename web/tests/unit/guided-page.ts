@@ -36,9 +36,9 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
   const narration = await import('../../src/stage/guide/narration');
   const { fullSeats } = await import('../../src/stage/view/shown-facts');
   const { textOf } = await import('../../src/stage/steps/sentence');
-  const { trayWindow } = await import('../../src/state/run/selection');
+  const { watchEntries } = await import('../../src/state/run/selection');
 
-  trayWindow.value = { count: 4, first: undefined };
+  watchEntries(undefined, 4);
   narration.visibleLines.value = 1;
   const simulator = new Simulator(loadCore, () => 0);
   await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(simulator.answer(body)) });

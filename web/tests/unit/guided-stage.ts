@@ -28,9 +28,9 @@ export async function randomVisit(screen: Screen, seed: number, replicas: number
   const { view, ...size } = SCREENS[screen];
   const page = await guidedPage({ seed, replicas, clients: 1, network: { latency_ms: [12, 22] } });
   const { told } = await import('../../src/stage/view/shown-facts');
-  const { trayWindow } = await import('../../src/state/run/selection');
+  const { watchEntries } = await import('../../src/state/run/selection');
   const count = layOutFrame(size, page.look().frame, { view }).trays?.columns ?? 1;
-  trayWindow.value = { count, first: undefined };
+  watchEntries(undefined, count);
 
   const moments: SeenMoment[] = [];
   const layouts = new Map<string, Layout>();

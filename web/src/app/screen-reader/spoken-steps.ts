@@ -3,7 +3,7 @@ import { effect } from '@preact/signals';
 import { addressName, flightOf } from '../../engine/protocol/packed';
 import { FLIGHT, type EventView, type Frame } from '../../engine/protocol/protocol';
 import { DROPPED_FLIGHT, OUTCOME } from '../../engine/protocol/outcomes';
-import { announce, announcesSteps } from '../../panels/page/announcer';
+import { announce, muteEvents } from '../../panels/page/announcer';
 import { spokenName } from '../../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../../stage/guide/narration';
 import { textOf, withPeriod } from '../../stage/steps/sentence';
@@ -23,7 +23,7 @@ export function speakSteps(): () => void {
     lastMove.subscribe((move) => {
       if (move && move !== earlier) void speak(move);
     }),
-    effect(() => void (announcesSteps.value = playing.value && isGuiding.value)),
+    effect(() => (playing.value && isGuiding.value ? muteEvents() : undefined)),
     line.subscribe(speakLine),
     hasJustArrived.subscribe(() => setTimeout(speakArrival)),
   ];

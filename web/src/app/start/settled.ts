@@ -9,10 +9,9 @@ import { syncSpeedToStorage } from '../../state/run/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../../state/browser/storage';
 import { activities, openLessonBefore } from '../../state/learner/learning';
 import { importOrNotify } from '../../state/browser/parts';
-import { logsForTask } from '../../state/places/puzzles';
 import { prefersStill } from '../../state/browser/motion';
 import { frame, open, play } from '../../state/run/run';
-import { notices } from '../../state/browser/notices';
+import { keepNotices } from '../../state/browser/notices';
 import { FIRST_SCENARIO, FREE_PLAY } from '../../state/run/scenarios';
 
 /** The delay before caching the page for offline use, in real ms. */
@@ -53,18 +52,15 @@ export async function settled(): Promise<void> {
   await syncAddress({ routeOf, isActivityAddress, openView }, restoresFirst ? restoreActivity : undefined);
   if (frame.peek() === null) {
     // The link was refused. Opening a run clears errors, but this one explains why it is another run.
-    const earlierNotices = notices.peek();
+    const restoreNotices = keepNotices();
     await open(embedded ? FIRST_SCENARIO : FREE_PLAY);
-    notices.value = earlierNotices;
+    restoreNotices();
   }
   if (embedded) return;
   resumeIntroduction();
   syncSpeedToStorage();
   void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
   workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
-  logsForTask.subscribe((logs) => {
-    if (logs) void taskEditor().then((editor) => editor?.askAboutLogs(logs));
-  });
   // Wait, so that fetching the remaining files does not slow down the start.
   setTimeout(() => void cacheForOffline(), OFFLINE_DELAY);
   if (!restoresFirst) await restoreActivity();

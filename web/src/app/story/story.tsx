@@ -19,7 +19,7 @@ import { debuggerPart, programs } from '../../panels/programs';
 import { isFocusFree } from '../../ui/focus';
 import { prefersStill } from '../../state/browser/motion';
 import { useVisibleLine, WatchAgain, Words } from '../../stage/guide/caption';
-import { isReplaying, line, ownSummary, visibleLines } from '../../stage/guide/narration';
+import { isReplaying, line, ownSummary, replaceSummary, visibleLines } from '../../stage/guide/narration';
 import { isSummary } from '../../stage/steps/step';
 
 addStyles(css);
@@ -39,7 +39,7 @@ async function openOwnRaft(): Promise<void> {
 }
 
 /** Sets the pace, and ends the story when the visitor asks for another run or a panel. */
-function direct(): () => void {
+function followStory(): () => void {
   const choices = () =>
     [
       runsSeen.value,
@@ -50,9 +50,9 @@ function direct(): () => void {
       workbench.value?.name,
     ].join();
   const before = choices();
-  ownSummary.value = sentenceOf;
+  const restoreSummary = replaceSummary(sentenceOf);
   const ends = [
-    effect(() => void (playControls.speedOverride.value = beat.value.speed)),
+    effect(() => playControls.overrideSpeed(beat.value.speed)),
     effect(() => {
       if (choices() !== before) endIntroduction();
     }),
@@ -62,8 +62,8 @@ function direct(): () => void {
   ];
   return () => {
     for (const end of ends) end();
-    playControls.speedOverride.value = null;
-    ownSummary.value = null;
+    playControls.overrideSpeed(null);
+    restoreSummary();
   };
 }
 
@@ -95,7 +95,7 @@ async function finish(then?: () => unknown): Promise<void> {
 }
 
 export function Story() {
-  useEffect(direct, []);
+  useEffect(followStory, []);
   const text = useRef<HTMLParagraphElement>(null);
   useVisibleLine(text);
 

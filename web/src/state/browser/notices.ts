@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { BadInput } from '../../engine/protocol/protocol';
+import { readOnly } from '../read-only';
 
 export type Tone = 'info' | 'bad' | 'good';
 
@@ -19,8 +20,12 @@ export interface Notice {
 /** More notices at once are noise: the oldest one goes. */
 const MAX_NOTICES = 3;
 
-/** The notices on screen, oldest first. */
-export const notices = signal<Notice[]>([]);
+const state = {
+  /** The notices on screen, oldest first. */
+  notices: signal<readonly Notice[]>([]),
+};
+
+export const { notices } = readOnly(state);
 
 let lastId = 0;
 
@@ -28,7 +33,7 @@ let lastId = 0;
 export function notify(text: string, tone: Tone = 'info', remedy?: Remedy): number {
   lastId += 1;
   const others = notices.value.filter((notice) => notice.text !== text);
-  notices.value = [...others, { id: lastId, text, tone, remedy }].slice(-MAX_NOTICES);
+  state.notices.value = [...others, { id: lastId, text, tone, remedy }].slice(-MAX_NOTICES);
   return lastId;
 }
 
@@ -41,12 +46,18 @@ export function notifyError({ place, message }: BadInput, from?: string): void {
 
 /** Removes errors that are out of date, because something else has been done since. */
 export function dismissBad(): void {
-  notices.value = notices.value.filter(({ tone }) => tone !== 'bad');
+  state.notices.value = notices.value.filter(({ tone }) => tone !== 'bad');
 }
 
 /** Removes the notices that only inform. Errors stay, and so do notices with a button. */
 export function dismissNews(): void {
-  notices.value = notices.peek().filter(({ tone, remedy }) => tone === 'bad' || remedy);
+  state.notices.value = notices.peek().filter(({ tone, remedy }) => tone === 'bad' || remedy);
+}
+
+/** Returns a function that brings back the notices that are on screen now, in place of any others. */
+export function keepNotices(): () => void {
+  const kept = notices.peek();
+  return () => void (state.notices.value = kept);
 }
 
 /** Notices about something temporary, such as a run. They go when it ends. */
@@ -63,5 +74,5 @@ export class ScopedNotices {
 }
 
 export function dismiss(id: number): void {
-  notices.value = notices.value.filter((notice) => notice.id !== id);
+  state.notices.value = notices.value.filter((notice) => notice.id !== id);
 }

@@ -1,15 +1,20 @@
 /** Whether the browser keeps this site's storage until the user deletes it. */
 import { signal } from '@preact/signals';
+import { readOnly } from '../read-only';
 
-/** Undefined until the browser has answered. */
-export const isPersistent = signal<boolean | undefined>(undefined);
+const state = {
+  /** Undefined until the browser has answered. */
+  isPersistent: signal<boolean | undefined>(undefined),
+};
+
+export const { isPersistent } = readOnly(state);
 
 async function learnFrom(method: 'persist' | 'persisted'): Promise<void> {
   try {
-    isPersistent.value = await navigator.storage[method]();
+    state.isPersistent.value = await navigator.storage[method]();
   } catch {
     // `navigator.storage` is missing on hosts without HTTPS, and refuses if storage is blocked.
-    isPersistent.value = false;
+    state.isPersistent.value = false;
   }
 }
 

@@ -1,13 +1,16 @@
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import { embedded, writeStorage, readStorage, THEME_KEY } from './storage';
 
 export type Theme = 'light' | 'dark' | 'system';
 
-export const theme = signal<Theme>(remembered());
+const chosen = signal<Theme>(remembered());
 
-theme.subscribe((value) => {
-  writeStorage(THEME_KEY, value === 'system' ? null : value);
-});
+export const theme: ReadonlySignal<Theme> = chosen;
+
+export function chooseTheme(choice: Theme): void {
+  chosen.value = choice;
+  writeStorage(THEME_KEY, choice === 'system' ? null : choice);
+}
 
 export function applyTheme(): void {
   const { dataset } = document.documentElement;

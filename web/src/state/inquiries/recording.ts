@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { Frame, Past } from '../../engine/protocol/protocol';
 import { poll } from '../run/poll';
 import { ask, changes, frame, playback } from '../run/run';
+import { readOnly } from '../read-only';
 
 interface SyncOptions {
   /** While the run plays, fetches at most this often, in ms. */
@@ -30,13 +31,15 @@ export function syncWithRun({ pace, known, wanted, fetch }: SyncOptions): () => 
   });
 }
 
-// What clients did in the run on screen, and its faults, kept up to date while someone looks at it.
+const state = {
+  /** What clients did in the run, and its faults. It covers the whole recording, also beyond the moment on screen. */
+  past: signal<Past | null>(null),
+};
 
-/** Covers the recording as far as it was run, so it may reach beyond the moment on screen. */
-export const past = signal<Past | null>(null);
+export const { past } = readOnly(state);
 
 // Checking a playback can take seconds; meanwhile the previous run's verdict must not show.
-playback.subscribe(() => (past.value = null));
+playback.subscribe(() => (state.past.value = null));
 
 /** The recording that `past` belongs to. */
 let of = -1;
@@ -50,7 +53,7 @@ export function syncPast(): () => void {
       const answer = await ask({ type: 'past' });
       if (answer?.type !== 'past') return run !== changes.peek();
       of = run;
-      past.value = answer.past;
+      state.past.value = answer.past;
       return true;
     },
   });

@@ -4,19 +4,25 @@ import type { TimelineView } from '../../engine/protocol/protocol';
 import type { Request } from '../../engine/protocol/requests';
 import { syncWithRun } from './recording';
 import { ask, changes } from '../run/run';
+import { readOnly } from '../read-only';
 
-export const timeline = signal<TimelineView | null>(null);
+const state = {
+  timeline: signal<TimelineView | null>(null),
+  /** Where a task starts in its run, in µs. */
+  startMark: signal<{ at: number; label: string } | null>(null),
+  /** How often a branch was renamed or deleted. That does not change the recording on screen. */
+  branchEdits: signal(0),
+};
 
-/** Where a task starts in its run, in µs. */
-export const startMark = signal<{ at: number; label: string } | null>(null);
+export const { timeline, startMark, branchEdits } = readOnly(state);
 
 /** Returns a function that removes the mark, unless another has replaced it. */
 export function markStart(at: number, label: string): () => void {
   const mark = { at, label };
-  startMark.value = mark;
+  state.startMark.value = mark;
 
   return () => {
-    if (startMark.peek() === mark) startMark.value = null;
+    if (startMark.peek() === mark) state.startMark.value = null;
   };
 }
 
@@ -32,18 +38,15 @@ export function syncTimeline(): () => void {
   });
 }
 
-/** How often a branch was renamed or deleted. That does not change the recording on screen. */
-export const branchEdits = signal(0);
-
 export async function nameBranch(branch: number, name: string): Promise<void> {
   await show(changes.value, { type: 'name', branch, name });
-  branchEdits.value += 1;
+  state.branchEdits.value += 1;
 }
 
 /** Deletes a branch, but not the first one nor the one on screen. */
 export async function deleteBranch(branch: number): Promise<void> {
   await show(changes.value, { type: 'delete', branch });
-  branchEdits.value += 1;
+  state.branchEdits.value += 1;
 }
 
 async function show(run: number, body: Request): Promise<boolean> {
@@ -51,6 +54,6 @@ async function show(run: number, body: Request): Promise<boolean> {
   if (answer?.type !== 'timeline') return false;
   const { current, branches } = answer.timeline;
   known = { run, upTo: branches.find(({ number }) => number === current)?.end ?? -1 };
-  timeline.value = answer.timeline;
+  state.timeline.value = answer.timeline;
   return true;
 }

@@ -4,14 +4,19 @@ import type { Valued } from '../../engine/protocol/find-protocol';
 import type { Frame } from '../../engine/protocol/protocol';
 import { inquire } from './find';
 import { writeStorage, readStorage } from '../browser/storage';
+import { readOnly } from '../read-only';
 
 const STORAGE_KEY = 'raft-playground.watched';
 const MAX_WATCHED = 20;
 
-/** The expressions, as they were typed. */
-export const expressions = signal<readonly string[]>(before());
-/** The value of each. */
-export const values = signal<ReadonlyMap<string, Valued>>(new Map());
+const state = {
+  /** The expressions, as they were typed. */
+  expressions: signal<readonly string[]>(before()),
+  /** The value of each. */
+  values: signal<ReadonlyMap<string, Valued>>(new Map()),
+};
+
+export const { expressions, values } = readOnly(state);
 
 export function watchExpression(text: string): void {
   const now = expressions.value;
@@ -23,7 +28,7 @@ export function unwatch(text: string): void {
 }
 
 function set(texts: readonly string[]): void {
-  expressions.value = texts;
+  state.expressions.value = texts;
   writeStorage(STORAGE_KEY, JSON.stringify(texts));
 }
 
@@ -48,7 +53,8 @@ export function syncValues(frames: ReadonlySignal<Frame | null>): () => void {
     const answer = await inquire({ ask: 'values', of: [...texts] });
     asking = false;
     if (answer === null) failed = texts;
-    if (answer?.ask === 'values') values.value = new Map(answer.values.map((value, i) => [texts[i]!, value]));
+    if (answer?.ask === 'values')
+      state.values.value = new Map(answer.values.map((value, i) => [texts[i]!, value]));
     if (again && expressions.peek() !== failed) void look(expressions.peek());
     again = false;
   };

@@ -1,20 +1,25 @@
 /** While the place that an address names is loading, the run on the stage waits out of sight. */
 import { signal } from '@preact/signals';
 import { playControls } from './run';
+import { readOnly } from '../read-only';
 
-export const isPlaceLoading = signal(false);
+const state = {
+  isPlaceLoading: signal(false),
+};
+
+export const { isPlaceLoading } = readOnly(state);
 
 let resume: (() => void) | undefined;
 
 export function beginLoadingPlace(): void {
   resume ??= playControls.suspend();
-  isPlaceLoading.value = true;
+  state.isPlaceLoading.value = true;
 }
 
 export function endLoadingPlace(): void {
   resume?.();
   resume = undefined;
-  isPlaceLoading.value = false;
+  state.isPlaceLoading.value = false;
 }
 
 /** Whether the fragment leads away from the run on the stage. */

@@ -51,7 +51,7 @@ const state = {
   eventFilter: signal(NO_EVENTS),
 };
 
-export const { selected, question, hovered, trayWindow, eventFilter } = state;
+export const { selected, question, hovered, eventFilter } = state;
 
 /** Whether the inspector must be on screen: it shows an answer, or a log entry. */
 export const needsDetails = computed(() => question.value !== null || selected.value?.kind === 'entry');
@@ -62,7 +62,7 @@ export const watched = computed<Watch>(() => {
   const pick = selected.value;
   if (pick?.kind === 'replica') watch.replica = pick.name;
   if (pick?.kind === 'message') watch.message = pick.id;
-  if (trayWindow.value) watch.trays = trayWindow.value;
+  if (state.trayWindow.value) watch.trays = state.trayWindow.value;
   if (eventFilter.value.count > 0) watch.events = eventFilter.value;
   return watch;
 });
@@ -100,7 +100,7 @@ export const endHover = (): void => hover(null);
 
 /** Asks the worker for the entries that the stage has room for. */
 export function watchEntries(first: number | undefined, count: number): void {
-  const before = trayWindow.peek();
+  const before = state.trayWindow.peek();
   if (count !== before?.count || first !== before.first) state.trayWindow.value = { count, first };
 }
 

@@ -41,7 +41,7 @@ notices.notices.subscribe((shown) => {
 
 /** Presses a button in a replica's details or menu. Returns the notice that it shows. */
 async function press(does: Action): Promise<string | null> {
-  notices.notices.value = [];
+  for (const { id } of notices.notices.value) notices.dismiss(id);
   take({ text: '', does });
 
   for (let turns = 0; turns < 2; turns++) await run.ask({ type: 'timeline' });

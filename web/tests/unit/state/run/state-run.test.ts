@@ -134,16 +134,15 @@ describe('watches', () => {
     expect(page.requests.at(-1)).toEqual({ type: 'watch', watch: { message: 1 } });
   });
 
-  test('the windows of logs and events are watched, unless they are empty', () => {
-    page.watching.trayWindow.value = { first: 4, count: 20 };
-    page.watching.eventFilter.value = { count: 50, replica: 'S1' };
+  test('the windows of logs and events are watched, and events only while they are wanted', () => {
+    page.watching.watchEntries(4, 20);
+    page.watching.watchEvents({ count: 50, replica: 'S1' });
     expect(page.requests.at(-1)).toEqual({
       type: 'watch',
       watch: { trays: { first: 4, count: 20 }, events: { count: 50, replica: 'S1' } },
     });
-    page.watching.trayWindow.value = null;
-    page.watching.eventFilter.value = { count: 0 };
-    expect(page.requests.at(-1)).toEqual({ type: 'watch', watch: {} });
+    page.watching.stopWatchingEvents();
+    expect(page.requests.at(-1)).toEqual({ type: 'watch', watch: { trays: { first: 4, count: 20 } } });
   });
 });
 
