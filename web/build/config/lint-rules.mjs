@@ -60,7 +60,7 @@ const ORDERED = {
       ],
       ...['grader', 'compare', 'gallery', 'timeline', 'presenter'],
     ],
-    top: ['view', 'programs'],
+    top: ['programs'],
   },
   puzzles: {
     map: '../crate/ARCHITECTURE.md',

@@ -1,7 +1,7 @@
 /** Exports the run as text for other programs. */
 import type { JournalFormat } from '../engine/protocol/find-protocol';
 import { download } from '../ui/download';
-import { inquire } from '../state/inquiries/find';
+import { inquire } from '../state/inquiries/inquire';
 import { pause } from '../state/run/run';
 import { fileOf } from './picture';
 import { ExportError, type Pace } from './work';

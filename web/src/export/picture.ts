@@ -3,7 +3,7 @@ import { base64Of } from '../files/base64';
 import { palette, type Palette } from '../stage/draw/palette';
 import { TYPEFACE } from '../stage/painter/add-typeface';
 import { StageDrawing, type StageFile } from '../stage/export/stage-file';
-import { typefaceFile } from '../stage/view/stage-view';
+import { typefaceFile } from '../stage/view/late-parts';
 import type { Frame } from '../engine/protocol/protocol';
 import { frame, settings } from '../state/run/run';
 import { download, renderPng, fileName } from '../ui/download';

@@ -8,7 +8,6 @@ import { Icon } from './icons';
 import { ManualLink } from './manual-link';
 import type { ManualTopic } from './manual-topics';
 import { Notices } from './notices';
-import type { Signal } from '@preact/signals';
 import { useId } from './use-id';
 
 addStyles(css);
@@ -17,8 +16,6 @@ interface DialogProps {
   title: string;
   /** Its page of the manual. */
   help?: ManualTopic;
-  /** Makes it a sheet beside the stage, which stays usable; closing it sets this to false. */
-  sheet?: Signal<boolean>;
   /** Makes it a sheet beside the stage, which stays usable. */
   isSheet?: boolean;
   /** For a sheet, and for a dialog over a place, which stays open. */
@@ -26,18 +23,8 @@ interface DialogProps {
   children: ComponentChildren;
 }
 
-export const close = closeDialog;
-
-export function Dialog({
-  title,
-  help,
-  sheet,
-  isSheet = sheet !== undefined,
-  onClose = closeDialog,
-  children,
-}: DialogProps) {
+export function Dialog({ title, help, isSheet = false, onClose = closeDialog, children }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
-  const leave = sheet ? () => void (sheet.value = false) : onClose;
   const id = useId();
   /** A text selection may end on the backdrop, so only a press that began there closes the dialog. */
   const beside = useRef(false);
@@ -64,7 +51,7 @@ export function Dialog({
       tabIndex={-1}
       onClose={(e) => {
         // The event fires shortly after the key press. Another dialog may have replaced this one by then.
-        if (e.currentTarget.isConnected) leave();
+        if (e.currentTarget.isConnected) onClose();
       }}
       // A press on the backdrop targets the dialog element itself.
       onPointerDown={(e) => (beside.current = e.target === e.currentTarget)}
@@ -76,7 +63,7 @@ export function Dialog({
         <div class="dialog-head">
           <h2 id={id}>{title}</h2>
           {help && <ManualLink topic={help} />}
-          <button class="quiet square" aria-label="Close" onClick={leave}>
+          <button class="quiet square" aria-label="Close" onClick={onClose}>
             <Icon name="close" />
           </button>
         </div>

@@ -1,5 +1,6 @@
 /** What covers the stage: a dialog, or a place. A place is a page of its own, with an address and a title. */
 import { computed, signal } from '@preact/signals';
+import { readOnly } from '../state/read-only';
 
 export const PLACES = {
   lessons: { title: 'Learn', section: 'learn' },
@@ -37,7 +38,7 @@ const state = {
   isModal: signal(false),
 };
 
-export const { openDialog, placeTitle, isModal } = state;
+export const { openDialog, placeTitle, isModal } = readOnly(state);
 
 export const openPlace = computed(() => {
   const name = openDialog.value;

@@ -4,7 +4,7 @@ import { readPlayback } from '../engine/playback/format';
 import { closeAllPanels } from '../panels/layout/open-panels';
 import { notifyError } from '../state/browser/notices';
 import { setSpeedOfRun, showPlayback } from '../state/run/playback';
-import { close } from '../ui/dialog';
+import { closeDialog } from '../ui/dialogs';
 import { writePlayback } from './model';
 
 /** A step lasts 200 ms in the playback, so its caption stays for four seconds. */
@@ -17,7 +17,7 @@ export async function showOnStage(game: WhatIfGame): Promise<void> {
     notifyError(playback);
     return;
   }
-  close();
+  closeDialog();
   closeAllPanels();
   await showPlayback(playback);
   setSpeedOfRun(READING_SPEED);

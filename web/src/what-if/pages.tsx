@@ -8,7 +8,7 @@ import { usePlaceTitle } from '../site/place-title';
 import { wasAnswered } from '../site/position';
 import { importOrNotify } from '../state/browser/parts';
 import { bundledScenarios } from '../state/run/scenarios';
-import { close } from '../ui/dialog';
+import { closeDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Answer, OwnAttempt } from './answer';
 import { ChangeDiff } from './diff';
@@ -219,7 +219,7 @@ export function SwitchPage({ question }: { question: WhatIfSwitch }) {
   const isAnswered = predictionOf(id) !== undefined;
   const watch = async (): Promise<void> => {
     const scenario = (await importOrNotify(bundledScenarios))?.find((one) => one.id === question.scenario);
-    if (scenario) await openAtStart(scenario, close);
+    if (scenario) await openAtStart(scenario, closeDialog);
   };
 
   return (

@@ -8,7 +8,7 @@ import { spokenName } from '../../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../../stage/guide/narration';
 import { textOf, withPeriod } from '../../stage/steps/sentence';
 import { isSummary, type NarrationStep } from '../../stage/steps/step';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { hasJustArrived, linkFailure } from '../../state/run/linked-run';
 import { lastMove, playing, shownName, wallClock, type Move } from '../../state/run/run';
 import { eventText, ms } from '../../ui/format';

@@ -20,7 +20,7 @@ import {
   runsSeen,
   notifyAboutMoment,
 } from '../../state/run/run';
-import { playTo } from '../../state/controls/tour';
+import { playTo } from '../../state/controls/play-to';
 import { lesson as openLesson, showStep, step } from '../state/current';
 import { demonstrate, demonstrateAnew, isDoneAt, stopOf, tasksDoneAt, type Position } from './demonstration';
 import { departureOf } from './departure';

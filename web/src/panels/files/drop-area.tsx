@@ -2,11 +2,9 @@
 import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { importOrNotify } from '../../state/browser/parts';
-import { passedProgress } from '../../state/places/passed-progress';
 import { addStyles } from '../../add-styles';
 import { itemsOf, type DropItem } from './drop-items';
 import { takeBufferedDrop } from './early-drop';
-import { openProgress } from '../../state/learner/progress-file';
 import css from './drop-area.css?inline';
 
 addStyles(css);
@@ -23,10 +21,6 @@ function openBufferedDrop(): void {
   const items = takeBufferedDrop();
   if (items.length > 0) void openItems(items);
 }
-
-passedProgress.subscribe((file) => {
-  if (file) void openProgress(file);
-});
 
 const openPasted = async (text: string) =>
   (await importOrNotify(() => import('./open-files')))?.openPasted(text);

@@ -7,7 +7,6 @@ import {
   chooseWay,
   found,
   goOn,
-  inquire,
   lookedFor,
   looking,
   runUntil,
@@ -16,6 +15,7 @@ import {
   way,
   wrong,
 } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { expressions, syncValues, watchExpression } from '../../state/inquiries/values';
 import { addStyles } from '../../add-styles';
 import { Builder } from '../expression/builder';

@@ -4,7 +4,7 @@
  */
 import { leaderRow, replicaName } from '../../engine/protocol/packed';
 import { changeMembers, type MemberRequest } from '../../state/controls/members';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { goTo } from '../../state/run/moment';
 import { isCut, linkNames } from '../../state/controls/offers';
 import {

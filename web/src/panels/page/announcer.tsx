@@ -7,7 +7,7 @@ import { effect, signal, untracked } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import type { AnswerView, EventKind, Frame } from '../../engine/protocol/protocol';
 import { duration, eventText, withoutMicroseconds } from '../../ui/format';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { hasJustArrived } from '../../state/run/linked-run';
 import { slowFrame } from '../../state/run/paced-frame';
 import { actions, frame, lastMove, playback, playing, runsSeen } from '../../state/run/run';

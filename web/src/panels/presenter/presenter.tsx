@@ -8,7 +8,8 @@ import { act, playback, speed, notifyAboutMoment, playControls } from '../../sta
 import { jumpTo } from '../../state/run/moment';
 import { speedName } from '../../state/run/play-controls';
 import { hasLeftStory } from '../../state/controls/story';
-import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
+import { toNextStep, turnCaption } from '../../state/controls/tour';
+import { captions } from '../../state/controls/captions';
 import { addStyles } from '../../add-styles';
 import { closeDialog, openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';

@@ -4,7 +4,7 @@ import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SettingView } from '../../engine/pkg/raft_playground';
 import type { ReadWay, Settings } from '../../engine/protocol/protocol';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { settings } from '../../state/run/run';
 import { NumberField, SliderField, Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';

@@ -5,7 +5,7 @@ import { failureOf, type EarlierCall, type Failure } from '../../share/failure';
 import { machineOf } from '../../share/machine';
 import type { SharedRun } from '../../share/shared-run';
 import { embedded } from '../../state/browser/storage';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { noteLinkMachine, showLinkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
 import { runsSeen } from '../../state/run/run';
 import { showBottomPanel } from '../layout/open-panels';

@@ -6,7 +6,7 @@ import type { BranchView, Frame, Landmark } from '../../engine/protocol/protocol
 import { chooseLandmark, goTo, jumpTo, landmark, LANDMARKS, redo, undo } from '../../state/run/moment';
 import { actions, frame, settings } from '../../state/run/run';
 import { startMark, syncTimeline, timeline } from '../../state/inquiries/timeline';
-import { captions } from '../../state/controls/tour';
+import { captions } from '../../state/controls/captions';
 import { addStyles } from '../../add-styles';
 import { onDemand } from '../../ui/on-demand';
 import { Select } from '../../ui/select';

@@ -1,7 +1,7 @@
 /** The times in which a run had a leader, as colored bands under the timeline's marks. */
 import { MARK, MARKED } from '../../engine/protocol/marks';
 import type { BranchView } from '../../engine/protocol/protocol';
-import { captions } from '../../state/controls/tour';
+import { captions } from '../../state/controls/captions';
 import { colours } from '../../ui/format';
 import { termBands, type TermBand } from './scale';
 

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Topic } from '../../share/puzzle-link';
 import { notifyError } from '../../state/browser/notices';
-import { logsForTask } from '../../state/places/puzzles';
+import { askStudentsAbout } from '../../state/places/puzzles';
 import { colours } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { drawn, expandTopic, solve, solved, stopSolving, topic, unanswered, type Solved } from './board';
@@ -70,7 +70,7 @@ export function Answers({ limits }: { limits: PuzzleLimits }) {
 
 function AskStudents({ puzzle, answers }: Solved) {
   const { run } = answers.occurrence;
-  const ask = (isGoal: boolean) => () => (logsForTask.value = { puzzle, run, isGoal });
+  const ask = (isGoal: boolean) => () => void askStudentsAbout({ puzzle, run, isGoal });
 
   return (
     <div class="puzzle-row puzzle-ask" inert={isOutdated()}>

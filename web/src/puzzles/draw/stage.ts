@@ -17,7 +17,7 @@ import { entry } from '../../state/run/moment';
 import { memberOf } from '../../state/controls/roles';
 import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../../state/run/run';
 import { goesOn, toNextCaption } from '../../state/controls/tour';
-import { close } from '../../ui/dialog';
+import { closeDialog } from '../../ui/dialogs';
 import { openPuzzles } from './open';
 import { writeLogs } from '../logs/solver';
 import type { Puzzle, PuzzleLimits, PuzzleReplica, PuzzleRun } from '../logs/types';
@@ -75,7 +75,7 @@ type Start = 'from the start' | 'from the logs' | 'paused at the logs';
 export async function showRun(puzzle: Puzzle, run: PuzzleRun, start: Start): Promise<void> {
   const to = start === 'from the start' ? 0 : Math.round(run.drawn_at_ms * 1000);
   if (await openText(run.scenario, null, { to })) return;
-  close();
+  closeDialog();
   chooseView('table');
   if (start === 'from the start') void beginTour();
   if (start === 'from the logs') play();

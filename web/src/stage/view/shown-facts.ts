@@ -13,9 +13,7 @@ import { stageChoice } from '../labels/layers';
 import { repairFocus } from './repair-steps';
 import { hasTypeface } from './typeface';
 import { comparedIndex, compareLogsAt, showsMarkers, wantedView } from '../../state/controls/view-choice';
-
-/** The seats of the commit or the win that is being told. */
-export const fullSeats = signal<FullSeats | undefined>(undefined);
+import { readOnly } from '../../state/read-only';
 
 /** What the step on screen is about. */
 export interface Told {
@@ -27,13 +25,21 @@ export interface Told {
   repaired?: number | undefined;
 }
 
-/** Undefined unless the pace is guided, whether the run plays or not. */
-export const told = signal<Told | undefined>(undefined);
+const state = {
+  /** Undefined unless the pace is guided, whether the run plays or not. */
+  told: signal<Told | undefined>(undefined),
+  /** The seats of the commit or the win that is being told. */
+  fullSeats: signal<FullSeats | undefined>(undefined),
+  /** The frame whose facts are shown. It follows the clock only if a lease or a finished repair depends on it. */
+  factFrame: signal<Frame | null>(null),
+};
+
+export const { told, fullSeats, factFrame } = readOnly(state);
 
 /** The guide calls this for each frame. An unchanged step redraws nothing. */
 export function tellStep(about: Told | undefined, seats: FullSeats | undefined): void {
-  if (JSON.stringify(about) !== JSON.stringify(told.peek())) told.value = about;
-  fullSeats.value = seats;
+  if (JSON.stringify(about) !== JSON.stringify(told.peek())) state.told.value = about;
+  state.fullSeats.value = seats;
 }
 
 /** Whether the reader has to predict how the run on screen goes on. */
@@ -61,9 +67,6 @@ export const logOptions = computed((): FactOptions => {
 /** With more messages in flight, values change faster than anyone can read. Then they are shown once a second. */
 const BUSY = { messages: 60, pace: 1000 };
 
-/** The frame whose facts are shown. It follows the clock only if a lease or a finished repair depends on it. */
-export const factFrame = signal<Frame | null>(null);
-
 let shownAt = -Infinity;
 
 const wanted = computed(() => {
@@ -80,7 +83,7 @@ wanted.subscribe(({ now, plays }) => {
   const goesOn = before !== null && before.replicas.length === now?.replicas.length && before.now <= now.now;
   if (isBusy && goesOn && performance.now() < shownAt + BUSY.pace) return;
   shownAt = performance.now();
-  factFrame.value = now;
+  state.factFrame.value = now;
 });
 
 // Compared as a string, so that the same notes in the next frame redraw nothing. Another font does.

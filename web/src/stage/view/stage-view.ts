@@ -372,5 +372,3 @@ function joined(parts: readonly Float64Array[]): Float64Array {
   }
   return whole;
 }
-
-export { placedLabels, typefaceFile } from './late-parts';

@@ -2,7 +2,7 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { CaptionMoment } from '../../engine/protocol/find-protocol';
 import type { Frame } from '../../engine/protocol/protocol';
-import { inquire } from '../inquiries/find';
+import { inquire } from '../inquiries/inquire';
 import { readOnly } from '../read-only';
 import { guard } from '../run/limits';
 import { changes, frame, narration, scenarioText } from '../run/run';

@@ -9,6 +9,7 @@ import { storeTest, ownTests } from '../learner/own-tests';
 import type { Bundled } from '../run/scenario-list';
 import { pauseFor } from '../run/run';
 import { NOTHING, withReport, type Tally } from '../../grading/tally';
+import { readOnly } from '../read-only';
 
 export interface Cs3700Test {
   id: string;
@@ -29,8 +30,24 @@ const MAX_WORKERS = 8;
 /** New results are shown at most this often, in ms: nobody can read a table that changes faster. */
 const PACE = 100;
 
-/** The tests that come with the page, once they are loaded. */
-export const bundledTests = signal<readonly Cs3700Test[]>([]);
+const state = {
+  /** The tests that come with the page, once they are loaded. */
+  bundledTests: signal<readonly Cs3700Test[]>([]),
+  /** The settings of the replicas under test. */
+  profile: signal<Profile>('course'),
+  /** How many seeds to run, counting from the seed of the file, or from 1. */
+  seeds: signal(1),
+  /** The results, by the test's ID. */
+  tallies: signal<ReadonlyMap<string, Tally>>(new Map()),
+  /** The progress of the tests; null if none are running. */
+  progress: signal<{ done: number; all: number } | null>(null),
+  /** How long the last tests took, in ms of real time, and how many runs there were. */
+  took: signal<{ ms: number; runs: number } | null>(null),
+  /** A problem that no row of the table shows. */
+  trouble: signal<string | null>(null),
+};
+
+export const { bundledTests, profile, seeds, tallies, progress, took, trouble } = readOnly(state);
 
 export const tests = computed<readonly Cs3700Test[]>(() => [
   ...bundledTests.value,
@@ -43,16 +60,9 @@ export const groups = computed(() => {
   return names.map((name) => ({ name, tests: tests.value.filter(({ group }) => group === name) }));
 });
 
-export const profile = signal<Profile>('course');
-
-/** How many seeds to run, counting from the seed of the file, or from 1. */
-export const seeds = signal(1);
-
-export const tallies = signal<ReadonlyMap<string, Tally>>(new Map());
-
 // Drop the results of a file when another one of the same name replaces it.
 effect(() => {
-  tallies.value = ofListed(tests.value, tallies.peek());
+  state.tallies.value = ofListed(tests.value, tallies.peek());
 });
 
 function ofListed(
@@ -62,15 +72,6 @@ function ofListed(
   const listed = new Set(all.map(({ id }) => id));
   return new Map([...byTest].filter(([id]) => listed.has(id)));
 }
-
-/** The progress of the tests; null if none are running. */
-export const progress = signal<{ done: number; all: number } | null>(null);
-
-/** How long the last tests took, in ms of real time, and how many runs there were. */
-export const took = signal<{ ms: number; runs: number } | null>(null);
-
-/** A problem that no row of the table shows. */
-export const trouble = signal<string | null>(null);
 
 let pool: Pool<CoreWorker> | undefined;
 const workers = (): Pool<CoreWorker> => (pool ??= new Pool(() => new CoreWorker(), MAX_WORKERS));
@@ -84,7 +85,7 @@ export async function prepare(bundled: () => Promise<readonly Bundled[]>): Promi
 export async function loadTests(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
   if (bundledTests.peek().length > 0) return;
   const entries = (await bundled()).filter(({ group }) => group === 'Course tests');
-  bundledTests.value = await Promise.all(
+  state.bundledTests.value = await Promise.all(
     entries.map(async ({ id, title, load }) => ({
       id,
       name: title,
@@ -111,13 +112,13 @@ export async function run(which: readonly Cs3700Test[]): Promise<void> {
   const show = (): void => {
     shown = performance.now();
     batch(() => {
-      tallies.value = ofListed(tests.peek(), new Map([...tallies.peek(), ...fresh]));
-      progress.value = { done, all };
+      state.tallies.value = ofListed(tests.peek(), new Map([...tallies.peek(), ...fresh]));
+      state.progress.value = { done, all };
     });
   };
   batch(() => {
-    trouble.value = null;
-    took.value = null;
+    state.trouble.value = null;
+    state.took.value = null;
     show();
   });
   const own = profile.value;
@@ -129,9 +130,9 @@ export async function run(which: readonly Cs3700Test[]): Promise<void> {
     const tally = fresh.get(test.id)!;
     if ('answer' in reply) fresh.set(test.id, withReport(tally, reply.answer));
     else if ('refused' in reply)
-      trouble.value = `${test.name}: ${reply.refused.place}: ${reply.refused.message}`;
+      state.trouble.value = `${test.name}: ${reply.refused.place}: ${reply.refused.message}`;
     else {
-      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${reply.message}. The others are still running.`;
+      state.trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${reply.message}. The others are still running.`;
       fresh.set(test.id, { ...tally, lost: tally.lost + 1 });
     }
     done += 1;
@@ -140,8 +141,8 @@ export async function run(which: readonly Cs3700Test[]): Promise<void> {
   if (pool !== mine) return;
   batch(() => {
     show();
-    progress.value = null;
-    took.value = { ms: performance.now() - began, runs: all };
+    state.progress.value = null;
+    state.took.value = { ms: performance.now() - began, runs: all };
   });
   resume();
 }
@@ -162,21 +163,21 @@ export function cancel(): void {
     pool?.close();
     pool = undefined;
   }
-  progress.value = null;
+  state.progress.value = null;
   resume();
 }
 
 export function chooseSeeds(count: number): void {
-  seeds.value = count;
+  state.seeds.value = count;
 }
 
 /** Changes the settings of the replicas. Results with the old ones no longer count. */
 export function choose(other: Profile): void {
   cancel();
   batch(() => {
-    profile.value = other;
-    tallies.value = new Map();
-    took.value = null;
+    state.profile.value = other;
+    state.tallies.value = new Map();
+    state.took.value = null;
   });
 }
 

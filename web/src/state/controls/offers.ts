@@ -24,6 +24,7 @@ import { act, can, notifyAboutMoment } from '../run/run';
 import { askWhy } from '../run/selection';
 import { changeMembers } from './members';
 import { signal } from '@preact/signals';
+import { readOnly } from '../read-only';
 
 export interface Offer {
   text: string;
@@ -43,11 +44,15 @@ interface Forbids {
   kinds(...kinds: Action['do'][]): string | undefined;
 }
 
-/** Null without an exercise. */
-export const forbids = signal<Forbids | null>(null);
+const state = {
+  /** Null without an exercise. */
+  forbids: signal<Forbids | null>(null),
+};
+
+export const { forbids } = readOnly(state);
 
 export function forbidOffers(limits: Forbids | null): void {
-  forbids.value = limits;
+  state.forbids.value = limits;
 }
 
 /** Why an offer is disabled, if it is. */

@@ -133,6 +133,3 @@ export async function toNextStep(): Promise<boolean> {
   if (next !== undefined) walk(next);
   return next !== undefined;
 }
-
-export { captionAt, captions, nextStop } from './captions';
-export { playTo } from './play-to';

@@ -6,6 +6,7 @@ import { embedded } from '../browser/storage';
 import { isGuided } from '../places/activity-card';
 import { introductionRun } from '../places/introduction';
 import { narration, runsSeen, scenarioText } from '../run/run';
+import { readOnly } from '../read-only';
 
 type StageView = 'ring' | 'table';
 
@@ -22,7 +23,7 @@ const state = {
   comparedIndex: signal<number | null>(null),
 };
 
-export const { chosenView, scrolledTo, showsMarkers, hidesMessages, comparedIndex } = state;
+export const { chosenView, scrolledTo, showsMarkers, hidesMessages, comparedIndex } = readOnly(state);
 
 /** Whether an activity speaks of the logs. It gets a table where a ring has no room for them. */
 export const needsLogs = computed(() => !embedded && (isGuided.value || narration.value !== null));

@@ -1,6 +1,6 @@
 /** Asks the worker what each action of the run on screen does. */
 import type { ActionEffect } from '../../engine/protocol/find-protocol';
-import { inquire } from './find';
+import { inquire } from './inquire';
 import { changes } from '../run/run';
 
 /** The effects in the scenario `text`. Null if the reader has changed the run meanwhile, or the slices are used up. */

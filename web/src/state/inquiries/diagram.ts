@@ -2,7 +2,8 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import type { Stretch, StretchInquiry } from '../../engine/protocol/diagram-protocol';
 import type { Player } from '../../engine/playback/player';
-import { inquire } from './find';
+import { readOnly } from '../read-only';
+import { inquire } from './inquire';
 import { poll } from '../run/poll';
 import { changes, frame } from '../run/run';
 
@@ -15,14 +16,17 @@ interface Opening {
   to: number;
 }
 
-/** The newest stretch that has arrived. Another one may be visible by now. */
-export const stretch = signal<Stretch | null>(null);
+const state = {
+  /** The newest stretch that has arrived. Another one may be visible by now. */
+  stretch: signal<Stretch | null>(null),
+  /** The times at which the diagram opens for one playback, in µs: those of the messages behind a bug. */
+  opening: signal<Opening | null>(null),
+};
 
-/** The times at which the diagram opens for one playback, in µs: those of the messages behind a bug. */
-export const opening = signal<Opening | null>(null);
+export const { stretch, opening } = readOnly(state);
 
 export function openDiagramAt(times: Opening): void {
-  opening.value = times;
+  state.opening.value = times;
 }
 
 /** While the run plays, a stretch is fetched at most this often, in ms. */
@@ -46,7 +50,7 @@ export function syncStretch(wanted: ReadonlySignal<Wanted | null>): () => void {
       if (answer?.ask !== 'stretch' || ended()) return false;
       // Ask again until the whole run has been read.
       of = answer.done ? what : '';
-      if (run === changes.peek()) stretch.value = answer;
+      if (run === changes.peek()) state.stretch.value = answer;
       return true;
     },
   });

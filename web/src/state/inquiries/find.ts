@@ -1,16 +1,34 @@
 /** Finds moments of the run on screen at which a predicate becomes true, and goes there. */
 import { batch, computed, signal } from '@preact/signals';
-import type { Found, Inquiry, InquiryAnswer } from '../../engine/protocol/find-protocol';
+import type { Found, InquiryAnswer } from '../../engine/protocol/find-protocol';
+import { readOnly } from '../read-only';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { FAR, goTo } from '../run/moment';
-import { notify } from '../browser/notices';
 import { ask, frame, pause, settings } from '../run/run';
+import { inquire } from './inquire';
 
 /** The kind of search: a predicate, or words in events. */
 type Way = 'predicate' | 'words';
 
-export const way = signal<Way>('words');
-export const typed = signal('');
+const state = {
+  way: signal<Way>('words'),
+  /** The text in the search field. */
+  typed: signal(''),
+  /** The moments found so far, in order. */
+  found: signal<readonly Found[]>([]),
+  /** Whether the search has stopped because there are too many matches. */
+  full: signal(false),
+  /** How far the search has come, in µs; null if there is none under way. */
+  looking: signal<number | null>(null),
+  /** The predicate's error, if any. */
+  wrong: signal<BadInput | null>(null),
+  /** The predicate that `found` belongs to; "" if there is no search. */
+  lookedFor: signal(''),
+  /** Whether a search is under way. */
+  busy: signal(false),
+};
+
+export const { way, typed, found, full, looking, wrong, lookedFor, busy } = readOnly(state);
 
 /** What the core searches for. Words are turned into a predicate. */
 export const predicate = computed(() => {
@@ -19,48 +37,19 @@ export const predicate = computed(() => {
   return `says "${text.replace(/["\\]/g, '\\$&')}"`;
 });
 
-/** The moments found so far, in order. */
-export const found = signal<readonly Found[]>([]);
-/** Whether the search has stopped because there are too many matches. */
-export const full = signal(false);
-/** How far the search has come, in µs; null if there is none under way. */
-export const looking = signal<number | null>(null);
-/** The predicate's error, if any. */
-export const wrong = signal<BadInput | null>(null);
-
-/** The predicate that `found` belongs to; "" if there is no search. */
-export const lookedFor = signal('');
-/** Whether a search is under way. */
-export const busy = signal(false);
-
 /** The worker's number for the search that `found` belongs to. */
 let search = 0;
 /** Counts the searches here: a newer one cancels all earlier ones. */
-let look = 0;
+let searchesBegun = 0;
 
 export function typeSearch(text: string): void {
-  typed.value = text;
-  wrong.value = null;
+  state.typed.value = text;
+  state.wrong.value = null;
 }
 
 export function chooseWay(chosen: Way): void {
-  way.value = chosen;
-  wrong.value = null;
-}
-
-/** Max retries while the worker loads the code for inquiries. */
-const MAX_WAITS = 500;
-
-/** Asks the worker, and retries while it is still loading the code for inquiries. */
-export async function inquire(inquiry: Inquiry): Promise<InquiryAnswer | null> {
-  for (let waits = 0; waits < MAX_WAITS; waits++) {
-    const answer = await ask({ type: 'ask', inquiry });
-    if (answer?.type !== 'ask') return null;
-    if (answer.answer.ask !== 'loading') return answer.answer;
-    await new Promise((next) => setTimeout(next, 20));
-  }
-  notify('Part of the page could not be loaded. Try again.', 'bad');
-  return null;
+  state.way.value = chosen;
+  state.wrong.value = null;
 }
 
 /**
@@ -68,51 +57,51 @@ export async function inquire(inquiry: Inquiry): Promise<InquiryAnswer | null> {
  * Returns false if it was cancelled.
  */
 export async function searchRun(beyond?: number): Promise<boolean> {
-  const mine = ++look;
+  const mine = ++searchesBegun;
   const sought = predicate.value;
   batch(() => {
     if (sought !== lookedFor.peek()) forget();
-    lookedFor.value = sought;
-    wrong.value = null;
-    busy.value = true;
+    state.lookedFor.value = sought;
+    state.wrong.value = null;
+    state.busy.value = true;
   });
   while (sought !== '') {
     const known = found.value.length;
     const more = beyond === undefined ? {} : { beyond };
     const answer = await inquire({ ask: 'find', predicate: sought, search, known, ...more });
-    if (mine !== look) return false;
-    if (answer?.ask === 'wrong') wrong.value = answer.why;
+    if (mine !== searchesBegun) return false;
+    if (answer?.ask === 'wrong') state.wrong.value = answer.why;
     if (answer?.ask !== 'find') break;
     take(answer);
     if (answer.done) break;
-    looking.value = answer.upTo;
+    state.looking.value = answer.upTo;
   }
-  rest();
+  endSearch();
   return true;
 }
 
-function rest(): void {
-  looking.value = null;
-  busy.value = false;
+function endSearch(): void {
+  state.looking.value = null;
+  state.busy.value = false;
 }
 
 function take(answer: InquiryAnswer & { ask: 'find' }): void {
   const before = answer.search === search ? found.value : [];
   search = answer.search;
-  full.value = answer.full;
-  if (answer.found.length > 0 || before.length === 0) found.value = [...before, ...answer.found];
+  state.full.value = answer.full;
+  if (answer.found.length > 0 || before.length === 0) state.found.value = [...before, ...answer.found];
 }
 
 /** Ends the search. */
 export function cancel(): void {
-  look++;
-  lookedFor.value = '';
-  rest();
+  searchesBegun++;
+  state.lookedFor.value = '';
+  endSearch();
 }
 
 function forget(): void {
-  found.value = [];
-  full.value = false;
+  state.found.value = [];
+  state.full.value = false;
 }
 
 /** The number of events up to the moment on screen. */

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Inquiry, InquiryAnswer } from '../../engine/protocol/find-protocol';
-import { inquire } from './find';
+import { inquire } from './inquire';
 import { poll } from '../run/poll';
 import { changes, playback } from '../run/run';
 

@@ -2,7 +2,7 @@
 import { effect, signal, type ReadonlySignal } from '@preact/signals';
 import type { Valued } from '../../engine/protocol/find-protocol';
 import type { Frame } from '../../engine/protocol/protocol';
-import { inquire } from './find';
+import { inquire } from './inquire';
 import { writeStorage, readStorage } from '../browser/storage';
 import { readOnly } from '../read-only';
 

@@ -41,9 +41,6 @@ export interface DrawnLogs {
   isGoal: boolean;
 }
 
-/** Setting it opens the teacher's editor, which is a layer above the puzzles. */
-export const logsForTask = signal<DrawnLogs | null>(null);
-
 let loadTaskEditor: () => Promise<{ askAboutLogs(logs: DrawnLogs): Promise<void> }>;
 
 /** The teacher's editor is a layer above the puzzles, so `main.tsx` says how to load it. */

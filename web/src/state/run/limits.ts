@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Action, Hold } from '../../engine/protocol/protocol';
 import type { Reply } from '../../engine/protocol/requests';
+import { readOnly } from '../read-only';
 
 /** Performs an action if it is allowed; otherwise replies why it is not. */
 export type Guard = (action: Action, does: () => Promise<Reply | null>) => Promise<Reply | null>;
@@ -21,7 +22,7 @@ const state = {
   lessonHides: signal<LinePart | null>(null),
 };
 
-export const { guard, secrets, held, endsAtQuestions, lessonHides } = state;
+export const { guard, secrets, held, endsAtQuestions, lessonHides } = readOnly(state);
 
 /** Null allows every action again. */
 export function guardActions(check: Guard | null): void {

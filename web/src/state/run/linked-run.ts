@@ -5,6 +5,7 @@ import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import type { MachineRecord } from '../../engine/protocol/machine';
 import type { Stamped } from '../../engine/protocol/protocol';
 import { actions, changes, frame, isReopening, noteMachineOrigin, runsSeen } from './run';
+import { readOnly } from '../read-only';
 
 export interface LinkedRun {
   actions: Stamped[];
@@ -13,13 +14,6 @@ export interface LinkedRun {
   /** The scenario in which the actions were taken. A playback has none. */
   scenario?: string;
 }
-
-export const linkedRun = signal<LinkedRun | null>(null);
-
-/** Once the reader has acted, the run is no longer the link's. */
-export const isLinkUnchanged = computed(
-  () => linkedRun.value?.actions.length === actions.value.length && frame.value?.branch === 0,
-);
 
 /** What went wrong in the program that made the link. */
 export interface LinkFailure {
@@ -50,7 +44,21 @@ export interface Timeout {
   at: number;
 }
 
-export const linkFailure = signal<LinkFailure | null>(null);
+/** What the link's test has recorded of its machine, with the answer to each request. */
+type LinkMachine = MachineRecord & { answers: ReadonlyMap<number, string> };
+
+const state = {
+  linkedRun: signal<LinkedRun | null>(null),
+  linkFailure: signal<LinkFailure | null>(null),
+  linkMachine: signal<LinkMachine | null>(null),
+};
+
+export const { linkedRun, linkFailure, linkMachine } = readOnly(state);
+
+/** Once the reader has acted, the run is no longer the link's. */
+export const isLinkUnchanged = computed(
+  () => linkedRun.value?.actions.length === actions.value.length && frame.value?.branch === 0,
+);
 
 /** The program's timeouts that belong to the branch on screen. After the reader's first change, they prove nothing. */
 export const linkTimeouts = computed(() => {
@@ -80,33 +88,28 @@ export const timedOutRequests = computed(() =>
   linkTimeouts.value.slice(0, timeoutsSoFar.value).map(({ request }) => request),
 );
 
-/** What the link's test has recorded of its machine, with the answer to each request. */
-type LinkMachine = MachineRecord & { answers: ReadonlyMap<number, string> };
-
-export const linkMachine = signal<LinkMachine | null>(null);
-
 /** The page cannot run that machine, so the record holds only while the run is the test's. */
 export const machineRecord = computed(() => (isLinkUnchanged.value ? linkMachine.value : null));
 
 runsSeen.subscribe(() => {
-  linkFailure.value = null;
-  linkMachine.value = null;
-  if (!isReopening.peek()) linkedRun.value = null;
+  state.linkFailure.value = null;
+  state.linkMachine.value = null;
+  if (!isReopening.peek()) state.linkedRun.value = null;
 });
 
 /** Call this after the link's run has opened, since opening a run forgets the link before it. */
 export function noteLinkedRun(link: LinkedRun | null): void {
-  linkedRun.value = link;
+  state.linkedRun.value = link;
 }
 
 export function showLinkFailure(failure: LinkFailure | null): void {
-  linkFailure.value = failure;
+  state.linkFailure.value = failure;
 }
 
 /** A link can come from a test with its own machine, and still have no usable record of it. */
 export function noteLinkMachine(isFromMachine: boolean, record: LinkMachine | null): void {
   noteMachineOrigin(isFromMachine);
-  linkMachine.value = record;
+  state.linkMachine.value = record;
 }
 
 /** The moment at which a link has arrived. The reader has seen nothing of what led there. */

@@ -11,9 +11,16 @@ import {
   showUndrawnFrame,
   undrawnFrame,
 } from './run';
+import { readOnly } from '../read-only';
 
-/** The target of the current seek, in µs of virtual time; null if there is none. */
-export const goingTo = signal<number | null>(null);
+const state = {
+  /** The target of the current seek, in µs of virtual time; null if there is none. */
+  goingTo: signal<number | null>(null),
+  /** What the jump buttons and keys jump to. */
+  landmark: signal<Landmark>('election'),
+};
+
+export const { goingTo, landmark } = readOnly(state);
 
 /** How many seeks have begun. Two of them may have the same target. */
 let seeks = 0;
@@ -27,7 +34,7 @@ let seeks = 0;
  */
 export async function goTo(at: number, branch?: number): Promise<void> {
   pause();
-  goingTo.value = at;
+  state.goingTo.value = at;
   const [run, seek] = [changes.value, ++seeks];
   await ask({ type: 'go', to: at, ...(branch === undefined ? {} : { branch }) });
 
@@ -40,11 +47,11 @@ export async function goTo(at: number, branch?: number): Promise<void> {
   if (seek !== seeks) return;
 
   showUndrawnFrame();
-  if (goingTo.value === at) goingTo.value = null;
+  if (goingTo.value === at) state.goingTo.value = null;
 }
 
 export function stopSeeking(): void {
-  goingTo.value = null;
+  state.goingTo.value = null;
 }
 
 /** How far ahead to search for something that has not happened yet, in µs of virtual time. */
@@ -73,7 +80,7 @@ export async function jump(to: Landmark, back = false): Promise<boolean> {
   let isFound = await search();
   let isStopped = false;
   if (!isFound && changes.value === run && now() > start) {
-    goingTo.value = limit;
+    state.goingTo.value = limit;
     for (let before = start; !isFound && onTheWay(limit, run) && now() > before;) {
       before = now();
       isFound = await search();
@@ -105,11 +112,8 @@ const now = (): number => (undrawnFrame.value ?? frame.value)?.now ?? Infinity;
 const onTheWay = (at: number, run: number): boolean =>
   goingTo.value === at && changes.value === run && now() < at;
 
-/** What the jump buttons and keys jump to. */
-export const landmark = signal<Landmark>('election');
-
 export function chooseLandmark(kind: Landmark): void {
-  landmark.value = kind;
+  state.landmark.value = kind;
 }
 
 export const LANDMARKS: Record<Landmark, { title: string; name: string }> = {

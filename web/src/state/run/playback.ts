@@ -5,15 +5,20 @@ import type { HistoryOperation, LinearizabilityReport } from '../../engine/proto
 import type { Playback } from '../../engine/playback/events';
 import { Player, type Options } from '../../engine/playback/player';
 import { onceRunning, playBack, playing, runsSeen, settings, speed, playControls } from './run';
+import { readOnly } from '../read-only';
 
-/**
- * Whether slow motion slows down for a program's messages and speeds up between them: its waits are 1,000 hops
- * long.
- */
-export const lingers = signal(true);
+const state = {
+  /**
+   * Whether slow motion slows down for a program's messages and speeds up between them: its waits are 1,000 hops
+   * long.
+   */
+  lingers: signal(true),
+};
+
+export const { lingers } = readOnly(state);
 
 export function toggleLingering(): void {
-  lingers.value = !lingers.value;
+  state.lingers.value = !lingers.value;
 }
 
 /** A message stays on the stage for as long as a flight of this length would, in µs. */

@@ -1,3 +1,4 @@
+/** The run on the stage. Every change goes to the engine as a request, and its reply sets these signals. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { EngineWorker } from '../../engine/engine-worker';
 import type { Action, BadInput, Frame, Settings, Stamped } from '../../engine/protocol/protocol';
@@ -12,28 +13,56 @@ import { FIRST_SCENARIO, isDemonstration } from './scenarios';
 import { clearSelection, closeAnswer, watched } from './selection';
 import { PlayControls } from './play-controls';
 import { storyOf } from './variations';
+import { readOnly } from '../read-only';
 
 /** Answers requests: an `EngineWorker`, or a `Simulator` in a test. */
 export interface Engine {
   request(body: Request): Promise<Reply>;
 }
 
-/**
- * The newest frame. Draw `frame.now`. Each frame is set exactly once, so an effect on it sees every dropped message.
- */
-export const frame = signal<Frame | null>(null);
+const state = {
+  /**
+   * The newest frame. Draw `frame.now`. Each frame is set exactly once, so an effect on it sees every dropped message.
+   */
+  frame: signal<Frame | null>(null),
+  /** The newest frame on the way to a far moment. Drawing those frames would take longer than the replay. */
+  undrawnFrame: signal<Frame | null>(null),
+  /** The current settings of the run on screen. */
+  settings: signal<Settings | null>(null),
+  /** The actions on the branch that is on screen, including those after the current moment. */
+  actions: signal<readonly Stamped[]>([]),
+  /** The text of the scenario on screen. */
+  scenarioText: signal<string | null>(null),
+  /** The playback on the stage; null while our own replicas run. Opening a scenario ends it. */
+  playback: signal<Player | null>(null),
+  /**
+   * Counts the changes of the recording: another run, another branch, an action, or a failure.
+   * Going to a moment changes nothing.
+   */
+  changes: signal(0),
+  /** How many runs have been on the stage. Restarting a scenario counts as another run. */
+  runsSeen: signal(0),
+  /** Whether the run on the stage is the same one to the reader as the one before it, with one more member. */
+  isReopening: signal(false),
+  lastMove: signal<Move | null>(null),
+  /** The time of the last scripted action of the lesson on the stage, in µs; 0 without a lesson. */
+  lessonScriptEnd: signal(0),
+  /** Whether the run has come from a link of a test with its own state machine. */
+  isFromMachine: signal(false),
+};
 
-/** The newest frame on the way to a far moment. Drawing those frames would take longer than the replay. */
-export const undrawnFrame = signal<Frame | null>(null);
-
-/** The current settings of the run on screen. */
-export const settings = signal<Settings | null>(null);
-
-/** The actions on the branch that is on screen, including those after the current moment. */
-export const actions = signal<readonly Stamped[]>([]);
-
-/** The text of the scenario on screen. */
-export const scenarioText = signal<string | null>(null);
+export const {
+  frame,
+  undrawnFrame,
+  settings,
+  actions,
+  scenarioText,
+  playback,
+  changes,
+  runsSeen,
+  isReopening,
+  lastMove,
+} = readOnly(state);
 
 /** The seed of the run that the scenario's captions describe; null if it has no captions. */
 export const narration = computed(() => {
@@ -48,29 +77,14 @@ export const narration = computed(() => {
 export const beganAsStory = (): boolean =>
   guard.peek() === null && (narration.peek() !== null || storyOf(scenarioText.peek()) !== null);
 
-/** The time of the last scripted action of the lesson on the stage, in µs; 0 without a lesson. */
-export const lessonScriptEnd = signal(0);
-
 /** An action before `endsAt` ends the lesson's script. Returns the function to call when the lesson leaves the stage. */
 export function noteLessonScript(endsAt: number): () => void {
-  lessonScriptEnd.value = endsAt;
-  return () => void (lessonScriptEnd.value = 0);
+  state.lessonScriptEnd.value = endsAt;
+  return () => void (state.lessonScriptEnd.value = 0);
 }
 
 /** Whether the person has to find out which rules the run on screen follows. */
 export const hidesRules = computed(() => secrets.value.includes(scenarioText.value ?? ''));
-
-/**
- * Counts the changes of the recording: another run, another branch, an action, or a failure.
- * Going to a moment changes nothing.
- */
-export const changes = signal(0);
-
-/** How many runs have been on the stage. Restarting a scenario counts as another run. */
-export const runsSeen = signal(0);
-
-/** Whether the run on the stage is the same one to the reader as the one before it, with one more member. */
-export const isReopening = signal(false);
 
 const MOVES = ['act', 'step', 'back', 'jump', 'undo', 'redo'] as const;
 
@@ -81,23 +95,15 @@ export interface Move {
   after: Frame;
 }
 
-export const lastMove = signal<Move | null>(null);
-
 let engine: Engine | null = null;
 
-/** The playback on the stage; null while our own replicas run. Opening a scenario ends it. */
-export const playback = signal<Player | null>(null);
-
-/** Whether the run has come from a link of a test with its own state machine. */
-export const isFromMachine = signal(false);
-
 export function noteMachineOrigin(isFromTest: boolean): void {
-  isFromMachine.value = isFromTest;
+  state.isFromMachine.value = isFromTest;
 }
 
 /** Such a run has no store. A saved scenario shows that only by its calls. */
 export const hasOwnMachine = computed(
-  () => isFromMachine.value || actions.value.some(({ action }) => action.do === 'call'),
+  () => state.isFromMachine.value || actions.value.some(({ action }) => action.do === 'call'),
 );
 
 /** Whether the run on the stage offers this. Controls hide if it does not. */
@@ -220,13 +226,13 @@ export async function act(action: Action): Promise<BadInput | null> {
 
   // Free play sends a few requests by itself, but only until the user takes over.
   const isFreePlay = isDemonstration(scenarioText.peek());
-  const endsScript = isFreePlay || beganAsStory() || (frame.peek()?.now ?? 0) < lessonScriptEnd.peek();
+  const endsScript = isFreePlay || beganAsStory() || (frame.peek()?.now ?? 0) < state.lessonScriptEnd.peek();
   const reply = ask({ type: 'act', action, ...(endsScript && { endsScript }) });
   lastAction = reply;
 
   const why = refusal(await reply);
   // Form fields still show the refused value: reset them.
-  if (why !== null && settings.peek() !== null) settings.value = { ...settings.peek()! };
+  if (why !== null && settings.peek() !== null) state.settings.value = { ...settings.peek()! };
   return why;
 }
 
@@ -322,7 +328,7 @@ async function inTurn(body: Request): Promise<Reply | null> {
 function noteMove({ type }: Request, before: Frame | null): void {
   const by = MOVES.find((move) => move === type);
   const after = frame.peek();
-  if (by && before && after && after !== before) lastMove.value = { by, before, after };
+  if (by && before && after && after !== before) state.lastMove.value = { by, before, after };
 }
 
 async function answerTo(body: Request): Promise<Reply | null> {
@@ -343,17 +349,17 @@ async function answerTo(body: Request): Promise<Reply | null> {
 function show(answer: Reply, asked: Request): void {
   // This reply carries a frame of the built-in run, which is not on the stage.
   if (asked.type === 'hold' && playback.peek()) return;
-  if (answer.type !== 'opened' && 'actions' in answer) actions.value = answer.actions;
+  if (answer.type !== 'opened' && 'actions' in answer) state.actions.value = answer.actions;
   switch (answer.type) {
     case 'frame':
-      if (answer.settings !== undefined) settings.value = answer.settings;
-      if (answer.frame.branch !== frame.value?.branch) changes.value += 1;
-      if (isOnTheWay(answer, asked)) undrawnFrame.value = answer.frame;
+      if (answer.settings !== undefined) state.settings.value = answer.settings;
+      if (answer.frame.branch !== frame.value?.branch) state.changes.value += 1;
+      if (isOnTheWay(answer, asked)) state.undrawnFrame.value = answer.frame;
       else if (!isDeferred(answer.frame, asked)) showFrame(answer.frame);
       break;
     case 'acted':
-      changes.value += 1;
-      settings.value = answer.settings;
+      state.changes.value += 1;
+      state.settings.value = answer.settings;
       showFrame(answer.frame);
       break;
     case 'opened':
@@ -363,8 +369,8 @@ function show(answer: Reply, asked: Request): void {
     case 'restored':
       pause();
       notify(answer.text, 'bad');
-      changes.value += 1;
-      settings.value = answer.settings;
+      state.changes.value += 1;
+      state.settings.value = answer.settings;
       showFrame(answer.frame);
       break;
     case 'refused':
@@ -433,18 +439,18 @@ function begin(
   dismissBad();
   if (!isSameRun) ofRun.end();
   batch(() => {
-    isReopening.value = isSameRun;
-    changes.value += 1;
-    runsSeen.value += 1;
+    state.isReopening.value = isSameRun;
+    state.changes.value += 1;
+    state.runsSeen.value += 1;
     clearSelection();
     closeAnswer();
-    if (!isSameRun) isFromMachine.value = false;
-    scenarioText.value = text;
-    playback.value = player;
-    settings.value = opened.settings;
-    actions.value = opened.actions;
-    undrawnFrame.value = null;
-    frame.value = opened.frame;
+    if (!isSameRun) state.isFromMachine.value = false;
+    state.scenarioText.value = text;
+    state.playback.value = player;
+    state.settings.value = opened.settings;
+    state.actions.value = opened.actions;
+    state.undrawnFrame.value = null;
+    state.frame.value = opened.frame;
   });
   runs();
 
@@ -465,13 +471,13 @@ export function setRunAside(): () => void {
 
   return () => {
     batch(() => {
-      changes.value += 1;
-      runsSeen.value += 1;
-      playback.value = player;
-      scenarioText.value = text;
-      settings.value = saved.settings;
-      actions.value = saved.actions;
-      frame.value = saved.frame;
+      state.changes.value += 1;
+      state.runsSeen.value += 1;
+      state.playback.value = player;
+      state.scenarioText.value = text;
+      state.settings.value = saved.settings;
+      state.actions.value = saved.actions;
+      state.frame.value = saved.frame;
     });
     void ask({ type: 'watch', watch: watched.peek() });
     if (wasPlaying) play();
@@ -480,7 +486,7 @@ export function setRunAside(): () => void {
 
 /** Shows the playback on the stage again, after its player has been told to read the events in another way. */
 export function noteReinterpretation(): void {
-  changes.value += 1;
+  state.changes.value += 1;
   void ask({ type: 'watch', watch: watched.peek() });
 }
 
@@ -492,8 +498,8 @@ export function showUndrawnFrame(): void {
 
 export function showFrame(next: Frame): void {
   const before = frame.value;
-  undrawnFrame.value = null;
-  frame.value = next;
+  state.undrawnFrame.value = null;
+  state.frame.value = next;
   playControls.follow(next, before);
 }
 

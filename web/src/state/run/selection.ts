@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { EventKind, Question, Watch } from '../../engine/protocol/protocol';
 import { room } from '../browser/screen-size';
 import { closeSettings } from '../places/settings-sheet';
+import { readOnly } from '../read-only';
 
 /** A selected or hovered item. Replicas and clients by name, messages by id. */
 export type Pick =
@@ -51,7 +52,7 @@ const state = {
   eventFilter: signal(NO_EVENTS),
 };
 
-export const { selected, question, hovered, eventFilter } = state;
+export const { selected, question, hovered } = readOnly(state);
 
 /** Whether the inspector must be on screen: it shows an answer, or a log entry. */
 export const needsDetails = computed(() => question.value !== null || selected.value?.kind === 'entry');
@@ -63,7 +64,7 @@ export const watched = computed<Watch>(() => {
   if (pick?.kind === 'replica') watch.replica = pick.name;
   if (pick?.kind === 'message') watch.message = pick.id;
   if (state.trayWindow.value) watch.trays = state.trayWindow.value;
-  if (eventFilter.value.count > 0) watch.events = eventFilter.value;
+  if (state.eventFilter.value.count > 0) watch.events = state.eventFilter.value;
   return watch;
 });
 

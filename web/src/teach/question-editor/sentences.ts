@@ -10,7 +10,7 @@ import {
 } from '../../engine/protocol/packed';
 import { REPLICA, type Frame } from '../../engine/protocol/protocol';
 import { inquire as askGrader } from '../../lessons/exercise/examiner';
-import { inquire } from '../../state/inquiries/find';
+import { inquire } from '../../state/inquiries/inquire';
 import { entry } from '../../state/run/moment';
 import { frame } from '../../state/run/run';
 import { plural } from '../../ui/format';

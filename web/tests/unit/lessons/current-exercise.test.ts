@@ -1,7 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
 import type { Settings } from '../../../src/engine/protocol/protocol';
+import type { Reply, Request } from '../../../src/engine/protocol/requests';
 import type { CurrentExercise } from '../../../src/lessons/state/current';
+import { frameOf } from '../frames';
 import { realCore } from '../real-core';
 
 /** Resolves the page's latest request for a verdict. */
@@ -68,6 +70,14 @@ test('a numeric question needs a number as its answer', async () => {
   expect(exercise.answerError(term)).toMatch(/^Enter a number/);
 });
 
+/** An engine that opens any text, and does nothing else. */
+function replyTo({ type }: Request): Reply {
+  const settings = { seed: 1, warnings: [] } as unknown as Settings;
+  return type === 'open'
+    ? { type: 'opened', settings, actions: [], frame: frameOf({}) }
+    : { type: 'seed', seed: 1 };
+}
+
 /** An exercise whose run is on the stage. */
 async function begins(id: string, given: object): Promise<CurrentExercise> {
   const { stage } = await import('../exercise-modules');
@@ -82,8 +92,7 @@ async function begins(id: string, given: object): Promise<CurrentExercise> {
     ...given,
   };
   showExercise(at as unknown as CurrentExercise);
-  run.scenarioText.value = stage.value;
-  run.settings.value = { seed: 1 } as Settings;
+  await run.start(stage.value, { request: (request) => Promise.resolve(replyTo(request)) });
   return exercise.value!;
 }
 

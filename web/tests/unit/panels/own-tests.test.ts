@@ -2,8 +2,15 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type * as grader from '../../../src/state/controls/grader';
 import type * as ownTests from '../../../src/state/learner/own-tests';
-import { NOTHING } from '../../../src/grading/tally';
 import { stubStorage } from '../stored';
+
+// A run whose worker has stopped leaves a result too.
+vi.mock('../../../src/engine/jobs/core-client', () => ({
+  CoreWorker: class {
+    isOpen = true;
+    call = () => Promise.reject(new Error('no core'));
+  },
+}));
 
 let own: typeof ownTests;
 let list: typeof grader;
@@ -24,10 +31,9 @@ test('a test opened on the stage appears in the list once', () => {
   expect(list.groups.value.map(({ name }) => name)).toEqual(['own files']);
 });
 
-test('a file replaces an earlier one of the same name, and its results', () => {
+test('a file replaces an earlier one of the same name, and its results', async () => {
   own.storeTest('mine', '{"lifetime":5}');
-  const [first] = list.tests.value;
-  list.tallies.value = new Map([[first!.id, NOTHING]]);
+  await list.run(list.tests.value);
   own.storeTest('mine', '{"lifetime":5}');
   expect(list.tallies.value.size, 'it is the same one').toBe(1);
   own.storeTest('mine', '{"lifetime":6}');

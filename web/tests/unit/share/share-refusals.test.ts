@@ -265,7 +265,7 @@ describe('seeking to a link’s moment is bounded', () => {
     });
     const way = page.opening.openShared(await readLink(link));
     await until(() => page.moment.goingTo.value !== null);
-    page.moment.goingTo.value = null;
+    page.moment.stopSeeking();
     await way;
     expect(page.run.frame.value?.now).toBeLessThan(RUN_LIMITS.now);
     expect(page.noticeText()).toBe('');

@@ -78,12 +78,12 @@ describe('a shared run is the same run when opened', () => {
   test.each([[[]], [['diagram']], [['history', 'diagram']], [['diagram', 'history']]] as const)(
     'with %j below the stage, in this order',
     async (panels) => {
-      const bottomPanels = async () => (await import('../../../src/panels/layout/open-panels')).bottomPanels;
-      (await bottomPanels()).value = panels;
+      const layout = () => import('../../../src/panels/layout/open-panels');
+      (await layout()).replaceBottomPanels(panels);
       const shared = await page.onScreen.runOnScreen();
       const other = await realPage();
       await other.opening.openShared(await readLink(await fragmentOf(shared!)));
-      expect((await bottomPanels()).value).toEqual(panels);
+      expect((await layout()).bottomPanels.value).toEqual(panels);
     },
   );
 

@@ -355,7 +355,7 @@ test.for(['a rule is off', 'the rules are hidden'])('no sentence states a rule w
 
 test('while a prediction is open, neither the summary nor the seats tell what will happen', async () => {
   const page = await settled();
-  (await import('../../../src/state/run/limits')).held.value = { seed: 1, last: Infinity };
+  (await import('../../../src/state/run/limits')).noteHold({ seed: 1, last: Infinity });
   await watchPut(page, 1);
   for (const replica of ['S1', 'S2', 'S4']) await page.run.act({ do: 'crash', replica });
 

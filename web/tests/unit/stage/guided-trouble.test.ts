@@ -415,7 +415,7 @@ test('while a prediction is open, the status does not tell who has a majority', 
   const page = await after([{ do: 'isolate', replica: 'S3' }]);
   expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads, but has no majority.');
 
-  (await import('../../../src/state/run/limits')).held.value = { seed: 1, last: Infinity };
+  (await import('../../../src/state/run/limits')).noteHold({ seed: 1, last: Infinity });
   expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads term 1.');
   expect(page.narration.standIn.value).toBe('S3 leads term 1.');
 });

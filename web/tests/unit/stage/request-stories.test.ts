@@ -294,7 +294,7 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
 
     expectTrueHistory(reply.past, page.run.actions.value, deliveries);
 
-    const { inquire } = await import('../../../src/state/inquiries/find');
+    const { inquire } = await import('../../../src/state/inquiries/inquire');
     const { events } = page.look().frame;
     const trace = await inquire({ ask: 'events', before: events, count: events });
     const line = await page.run.ask({ type: 'timeline' });

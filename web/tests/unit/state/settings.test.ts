@@ -3,7 +3,7 @@ import { realPage } from '../real-page';
 
 test('each setting that the core declares for the panel is in the settings, and can be changed', async () => {
   const { run } = await realPage();
-  const { inquire } = await import('../../../src/state/inquiries/find');
+  const { inquire } = await import('../../../src/state/inquiries/inquire');
   const answer = await inquire({ ask: 'settings' });
   const declared = answer?.ask === 'settings' ? answer.settings : [];
   expect(declared.length).toBeGreaterThan(20);
@@ -21,7 +21,7 @@ test('each setting that the core declares for the panel is in the settings, and 
 
 test('the core refuses a number beyond the limits that it declares', async () => {
   const { run } = await realPage();
-  const { inquire } = await import('../../../src/state/inquiries/find');
+  const { inquire } = await import('../../../src/state/inquiries/inquire');
   const answer = await inquire({ ask: 'settings' });
   const declared = answer?.ask === 'settings' ? answer.settings : [];
   const numbers = declared.filter(({ max }) => max > 0);

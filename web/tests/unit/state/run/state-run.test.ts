@@ -87,7 +87,7 @@ describe('the run on screen', () => {
   });
 
   test('a new run forgets what was selected', async () => {
-    page.selection.selected.value = { kind: 'message', id: 1 };
+    page.selection.inspect({ kind: 'message', id: 1 });
     await page.run.open(busy(22));
     expect(page.selection.selected.value).toBeNull();
     expect(page.run.settings.value?.seed).toBe(22);
@@ -128,9 +128,9 @@ describe('the run on screen', () => {
 
 describe('watches', () => {
   test('the selected replica and message are watched', () => {
-    page.selection.selected.value = { kind: 'replica', name: 'S2' };
+    page.selection.inspect({ kind: 'replica', name: 'S2' });
     expect(page.requests.at(-1)).toEqual({ type: 'watch', watch: { replica: 'S2' } });
-    page.selection.selected.value = { kind: 'message', id: 1 };
+    page.selection.inspect({ kind: 'message', id: 1 });
     expect(page.requests.at(-1)).toEqual({ type: 'watch', watch: { message: 1 } });
   });
 

@@ -27,7 +27,7 @@ const { run, moment, hash } = await realPage();
 const { ACTIONS } = await import('../../../../src/lessons/exercise/actions');
 const { FREE_PLAY } = await import('../../../../src/state/run/scenarios');
 const { scenarios } = await import('../../../../src/state/run/scenario-list');
-const { selected } = await import('../../../../src/state/run/selection');
+const { inspect } = await import('../../../../src/state/run/selection');
 const { edit, editItem, openDraft, storageKeyOf, storedDraft, task } =
   await import('../../../../src/teach/own-task/drafts');
 const { taskFromLogs } = await import('../../../../src/teach/question-editor/drawn-logs');
@@ -60,7 +60,7 @@ function add(kind: Parameters<typeof newItem>[0]) {
 }
 
 function sentencesAbout(replica: string | null, isAny = false) {
-  selected.value = replica === null ? null : { kind: 'replica', name: replica };
+  inspect(replica === null ? null : { kind: 'replica', name: replica });
   return playOn(0).then(() => trueSentences({ replica, isAny }));
 }
 

@@ -1,1 +1,0 @@
-export { editRegions, regionEditor, type RegionEditorTarget } from './settings-sheet';
