@@ -5,17 +5,21 @@
 import { signal } from '@preact/signals';
 import { writeStorage, readStorageOnReload } from '../browser/storage';
 import { importOrNotify } from '../browser/parts';
+import { readOnly } from '../read-only';
 
 const STORAGE_KEY = 'raft-playground.at-hand';
 
-export const learning = signal(false);
+const state = {
+  learning: signal(false),
+  /** The address of the lesson or exercise whose run is on the stage. */
+  activityOnStage: signal<string | null>(null),
+};
 
-/** The address of the lesson or exercise whose run is on the stage. */
-export const activityOnStage = signal<string | null>(null);
+export const { learning, activityOnStage } = readOnly(state);
 
 /** The lessons are a layer above, and report here what they have put on the stage. */
 export function reportActivityOnStage(address: string | null): void {
-  activityOnStage.value = address;
+  state.activityOnStage.value = address;
 }
 
 interface Activities {
@@ -32,7 +36,7 @@ export const setActivityLoader = (loader: typeof load): void => void (load = loa
 
 /** From now on, the page shows the cards of lessons and exercises. */
 export function beginLearning(): void {
-  learning.value = true;
+  state.learning.value = true;
 }
 
 /** Null if the code could not be fetched, which is reported. */
