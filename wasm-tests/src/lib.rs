@@ -5,4 +5,5 @@
 //! - `same_runs` checks that a program gives the same run natively, in WebAssembly and in JavaScript.
 //! - `exercise_answers` checks the exercises in `exercises`, which is a crate of its own.
 //!
-//! `tests/node.rs` has the first three. `cargo xtask test` runs only that file in WebAssembly.
+//! `tests/node.rs` has the first three. `cargo xtask test` runs only that file in WebAssembly. `tests/real_clock.rs`
+//! has the one test that waits for the real clock.

@@ -4,7 +4,8 @@
 //! native headless driver against it. `tests/facade` checks the same driver in Node and in Chromium, and
 //! `web/tests/unit/engine/run/trace-hashes.test.ts` checks the page's queue with the module that the page loads.
 //!
-//! After an intended change, `RECORD=1 cargo test --test trace_hashes` rewrites the file.
+//! No line ever changes, because stored runs would then replay differently. For a new scenario,
+//! `RECORD=1 cargo test --test trace_hashes` adds its line.
 
 mod headless;
 #[path = "../listing/mod.rs"]
@@ -48,18 +49,19 @@ fn every_scenario_matches_its_recorded_trace() {
     let new = new.map(|file| headless::line(&format!("{file}{}", headless::NEW), &text(file)));
     let lines: Vec<String> = stored.chain(new).collect();
     let found = lines.join("\n") + "\n";
+
+    let recorded = text("tests/trace_hashes.txt");
+    let changed: Vec<&str> = recorded.lines().filter(|&line| !lines.iter().any(|now| now == line)).collect();
+    assert!(changed.is_empty(), "these runs have changed (file, end in µs, records, hash): {changed:#?}");
+
     if std::env::var_os("RECORD").is_some() {
         fs::write("tests/trace_hashes.txt", found).expect("the file can be written");
-        return;
+    } else {
+        assert!(
+            found == recorded,
+            "a scenario has no line yet. Run `RECORD=1 cargo test --test trace_hashes`"
+        );
     }
-    let recorded = text("tests/trace_hashes.txt");
-    let known: BTreeSet<&str> = recorded.lines().collect();
-    let changed: Vec<&String> = lines.iter().filter(|line| !known.contains(line.as_str())).collect();
-    assert!(
-        found == recorded,
-        "these are not as tests/trace_hashes.txt has them (file, end in µs, records, hash); if that is meant, run \
-         `RECORD=1 cargo test --test trace_hashes`: {changed:#?}"
-    );
 }
 
 /// The records that actions caused in a run.
