@@ -31,6 +31,15 @@ pub(crate) use words::Finding;
 ///
 /// The test fails if two machines differ after the same commands, or if a machine differs after it has restored a
 /// snapshot. `==` decides that, so leave out of it what may differ between replicas, such as a cache.
+/// `==` cannot compare a NaN, so for such a state the `Debug` texts decide. They may show a cache or leave out a field.
+///
+/// Long tests get fewer checks:
+///
+/// - After the first 100 commands, states are compared whenever the log has grown by an eighth, and at the end. With
+///   `faults()`, the runs that only vary a fault's duration compare them only at the end.
+/// - Each snapshot is restored over every earlier state only in the first run, for the first 30 commands, and while
+///   the state's `Debug` text is under 2,000 bytes. Otherwise, it is restored over one earlier state, and that machine
+///   is followed for eight checks.
 ///
 /// ```
 /// use playground_cluster::{Cluster, StateMachine};
