@@ -23,7 +23,9 @@ export function problemsOnStage(minCircle: number): string[] {
   const stage = document.querySelector('.scene')!.getBoundingClientRect();
   const bodies = boxesOf('.scene-nodes .body');
   const labels = boxesOf('.replica:not(.unlabelled) .role, .stage-card rect:first-of-type');
-  const controls = boxesOf('.toolbar button, .near');
+  const isVisible = ({ element }: { element: Element }) =>
+    element.checkVisibility({ visibilityProperty: true });
+  const controls = boxesOf('.toolbar button, .near').filter(isVisible);
   const problems: string[] = labels.length === 0 ? ['no labels'] : [];
 
   for (const { element, box } of bodies) {

@@ -217,7 +217,7 @@ test('with load, regions and two panels, the actions of a replica cover no circl
 
   for (const number of '12345') {
     await she.stage.press(number);
-    await she.stage.getByRole('group', { name: `Actions for S${number}` }).waitFor();
+    await she.stage.locator(`[aria-label='Actions for S${number}']`).waitFor({ state: 'attached' });
     await seesStillLayout(she, `S${number}`);
   }
 });

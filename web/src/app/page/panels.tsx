@@ -136,7 +136,7 @@ function Closable({ panel }: { panel: SidePanel }) {
     if (detail === 0) document.getElementById('stage')?.focus();
   };
   return (
-    <div class="closable" data-panel={panel}>
+    <div class="closable" data-panel={panel} onScrollCapture={markScrolled}>
       {panelNamed(panel)}
       <ManualLink topic={isAnswer ? 'why' : panel} />
       <button
@@ -148,6 +148,12 @@ function Closable({ panel }: { panel: SidePanel }) {
       </button>
     </div>
   );
+}
+
+/** The rows of a scrolled panel pass below a strip, so that its icons lie on none of them. */
+function markScrolled({ target }: Event): void {
+  const scrolled = target as HTMLElement;
+  if (scrolled.matches('.panel')) scrolled.toggleAttribute('data-scrolled', scrolled.scrollTop > 0);
 }
 
 /** A second press closes the sheet. */

@@ -11,8 +11,8 @@ import { shown, togglePanel } from '../../panels/layout/open-panels';
 import { focusRequestField, hasToolbarField } from '../../panels/layout/request-field';
 import { workbench } from '../../panels/layout/workbench';
 import { arrange, boxOfMessage } from '../../stage/messages/arrangement';
-import { clamp, type Box, type Layout, type Point } from '../../stage/layout/geometry';
-import { centerOf, trayOutlines } from '../../stage/layout/label-layout';
+import type { Box, Point } from '../../stage/layout/geometry';
+import { centerOf } from '../../stage/layout/label-layout';
 import { sizesOf } from '../../stage/layout/trays';
 import { stageLayout, stageMoment } from '../../stage/view/stage-view';
 import { placedLabels } from '../../stage/view/late-parts';
@@ -22,6 +22,7 @@ import { embedded } from '../../state/browser/storage';
 import { messageOffers, replicaOffers } from '../../state/controls/offers';
 import { changedFrame } from '../../state/run/paced-frame';
 import { selected, type Pick } from '../../state/run/selection';
+import { placeBar } from './near-place';
 import css from './near.css?inline';
 import { can, playback, playing, shownName } from '../../state/run/run';
 
@@ -151,87 +152,18 @@ interface NearProps {
 /** The labels follow a new layout a moment later, and the bar must not cover them. */
 const labeledLayout = computed(() => placedLabels.value?.madeFor);
 
-export function Near({ name, at, reach, size, children }: NearProps) {
+function Near({ name, at, reach, size, children }: NearProps) {
   const box = useRef<HTMLDivElement>(null);
   const layout = stageLayout.value;
   useLayoutEffect(() => {
-    if (box.current && at && layout)
-      place(box.current, at, reach ?? sizesOf(layout).leaderRadius + 10, layout);
+    if (!box.current || !at || !layout) return;
+
+    const isReplica = reach === undefined;
+    placeBar(box.current, { at, reach: reach ?? sizesOf(layout).leaderRadius + 10, isReplica }, layout);
   }, [at?.x, at?.y, reach, layout, labeledLayout.value, size, notices.value]);
   return at ? (
     <div ref={box} class="near" role="group" aria-label={`Actions for ${name}`}>
       {children}
     </div>
   ) : null;
-}
-
-/** Elements that the bar should not cover, with the cost per covered pixel. */
-const OBSTACLES = {
-  '.body, .toolbar > :is(button, form)': 40,
-  '.name, .notice, .story, [role="alert"]': 60,
-  '.stage-card': 8,
-  '.role': 6,
-  '.scene-links > g:first-child': 0.1,
-};
-
-/** The cost per pixel of extra distance from the selection. */
-const COST_OF_DISTANCE = 100;
-
-/** Puts the bar on the side of a point where it covers the least. */
-function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void {
-  const room = bar.parentElement!.getBoundingClientRect();
-  const { width, height } = bar.getBoundingClientRect();
-  // The scene may be zoomed.
-  const zoom = room.width / layout.width;
-  const [x, y, gap] = [room.left + at.x * zoom, room.top + at.y * zoom, reach * zoom];
-  // The bar stays above the sentence and its notes. On a phone, a long note grows upward from its line.
-  const line = bar.closest('.stage')!.querySelectorAll('.say, .say :is(.notice, .hint)');
-  const boxes = [...line].map((one) => one.getBoundingClientRect()).filter((box) => box.height > 0);
-  const floor = Math.min(
-    bar.closest('.stage')!.getBoundingClientRect().bottom,
-    ...boxes.map(({ top }) => top),
-  );
-  const obstacles = Object.entries(OBSTACLES).flatMap(([selector, weight]) =>
-    [...bar.closest('.stage')!.querySelectorAll(selector)].map((one) => ({
-      box: one.getBoundingClientRect(),
-      weight,
-    })),
-  );
-  obstacles.push({ box: new DOMRect(x - 12, y - 12, 24, 24), weight: 200 });
-  for (const { x: left, y: top, ...size } of [
-    ...trayOutlines(layout),
-    ...(placedLabels.peek()?.taken ?? []),
-  ]) {
-    const box = new DOMRect(
-      room.left + left * zoom,
-      room.top + top * zoom,
-      size.width * zoom,
-      size.height * zoom,
-    );
-    obstacles.push({ box, weight: 10 });
-  }
-
-  const beside = [y - height / 2, y + 12 * zoom, y - 12 * zoom - height].flatMap((top) => [
-    [x + gap, top],
-    [x - gap - width, top],
-  ]);
-  // Where its own replica has no room around it, the bar goes above or below another one.
-  const rows = [y, ...layout.replicas.map((spot) => room.top + spot.y * zoom)];
-  rows.push(floor);
-  const around = rows
-    .flatMap((row) => [gap, gap + 28].flatMap((away) => [row + away, row - away - height]))
-    .flatMap((top) =>
-      [x - width / 2, x - gap, x + gap - width, x + gap, x - gap - width].map((left) => [left, top]),
-    );
-  const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {
-    const left = clamp(wantedLeft, room.left + 4, room.right - width - 4);
-    const top = clamp(wantedTop, room.top + 2, floor - height - 2);
-    const covered = (box: DOMRect): number =>
-      Math.max(0, Math.min(left + width, box.right) - Math.max(left, box.left)) *
-      Math.max(0, Math.min(top + height, box.bottom) - Math.max(top, box.top));
-    const away = Math.max(0, top - y - gap, y - gap - top - height) * COST_OF_DISTANCE;
-    return { left, top, cost: obstacles.reduce((sum, { box, weight }) => sum + covered(box) * weight, away) };
-  });
-  const best = places.reduce((min, other) => (other.cost < min.cost ? other : min));
-  bar.style.translate = `${Math.round(best.left - room.left)}px ${Math.round(best.top - room.top)}px`;
 }
