@@ -22,6 +22,8 @@ pub struct MemberGoalView {
     is_settled: bool,
     /// Whether there is a leader that has committed an entry of its term.
     has_ready_leader: bool,
+    /// Whether the leader's last configuration is not committed yet, so that it would refuse another.
+    is_leader_busy: bool,
 }
 
 #[wasm_bindgen]
@@ -46,6 +48,9 @@ impl Simulation {
                 let log = cluster.replicas()[leader.id().index()].log();
                 log.term_at(leader.commit_index()) == Some(leader.term())
             }),
+            is_leader_busy: cluster
+                .newest_leader()
+                .is_some_and(|leader| leader.configured_at() > leader.commit_index()),
         })
     }
 
