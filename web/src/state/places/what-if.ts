@@ -13,6 +13,6 @@ const addresses = {
 export const { whatIf: whatIfAddress, rules: rulesAddress, replica: replicaAddress } = readOnly(addresses);
 
 /** Tells a place what to show. It does not open the place. */
-export function showInPlace(place: keyof typeof addresses, address: string): void {
+export function showInPlace(place: 'whatIf' | 'rules' | 'replica', address: string): void {
   addresses[place].value = address;
 }
