@@ -1,6 +1,6 @@
 //! Generated commands, as in the guide. `crate/cluster/src/tests/generated.rs` checks how far they shrink.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use playground_cluster::proptest::collection::vec;
 use playground_cluster::proptest::prelude::*;
@@ -51,13 +51,28 @@ fn three_commands_show_that_the_releases_disagree() {
 /// Both targets compare their inputs with the same record. It changes if proptest generates other values.
 #[test]
 fn a_seed_gives_the_same_input_natively_and_in_web_assembly() {
-    let strategy = (vec(0..10_usize, 0..5), "[a-z]{1,3}", any::<bool>(), select(&[1, 2, 3][..]));
+    let nested = (1..4_u8).prop_flat_map(|most| vec(vec(0..=most, 0..3), 1..=2));
+    let strategy = (nested, any::<u64>(), any::<bool>(), commands());
     let mut inputs = BTreeMap::new();
 
-    Cluster::builder().seeds(1..=3).test_with(strategy, |cluster, input| {
-        cluster.clients::<1>()[0].put("x", &input.1);
+    Cluster::builder().seeds(1..=100).test_with(strategy, |cluster, input| {
+        cluster.clients::<1>()[0].put("x", "1");
         inputs.insert(cluster.seed(), input);
     });
-    let recorded = r#"{1: ([2, 8], "iq", false, 1), 2: ([], "t", false, 2), 3: ([1, 5], "f", true, 2)}"#;
-    assert_eq!(format!("{inputs:?}"), recorded);
+
+    let add_byte = |hash: u32, byte| hash.wrapping_mul(31).wrapping_add(u32::from(byte));
+    assert_eq!(format!("{inputs:?}").bytes().fold(0, add_byte), 2_641_759_335);
+}
+
+#[test]
+fn a_vector_gets_every_length_of_its_range_and_no_other() {
+    for range in [0..=0, 0..=1, 3..=7, 2..=9, 20..=22] {
+        let mut lengths = BTreeSet::new();
+
+        Cluster::builder().seeds(1..=50).test_with(vec(Just(()), range.clone()), |cluster, units| {
+            cluster.clients::<1>()[0].put("x", "1");
+            lengths.insert(units.len());
+        });
+        assert_eq!(lengths, BTreeSet::from_iter(range));
+    }
 }

@@ -70,5 +70,5 @@ test('a seed gives the recorded input under wasm-pack too', async () => {
   const options = ['--features', 'proptest', '--test', 'node', '--', 'generated'];
   const wasmPack = ['test', '--mode', 'no-install', '--node', 'wasm-tests', ...options];
 
-  expect(await run('wasm-pack', wasmPack, ENV, ROOT)).toContain('3 passed');
+  expect(await run('wasm-pack', wasmPack, ENV, ROOT)).toContain('4 passed');
 });

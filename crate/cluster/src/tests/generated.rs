@@ -2,10 +2,9 @@
 
 use std::collections::VecDeque;
 
-use proptest::collection::vec;
-use proptest::prelude::*;
-
 use super::{failure_of, printed_by};
+use crate::proptest::collection::vec;
+use crate::proptest::prelude::*;
 use crate::{Builder, Cluster, Fault, Replicated, StateMachine};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
