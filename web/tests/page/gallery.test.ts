@@ -102,8 +102,14 @@ test('a story opens with what happened, and ends with the cure', async ({ visit 
   await she.play();
   await tour.getByText(/^(\d+) \/ \1$/).waitFor();
   await next.click();
-  await tour.getByRole('link', { name: /^Next: / }).click();
-  await she.seesRun(activityAfter('scenario xraft-stale-vote')!.title);
+  const following = activityAfter('scenario xraft-stale-vote')!;
+  await expect
+    .poll(() => tour.getByRole('link', { name: /^Next: / }).getAttribute('href'))
+    .toBe(following.address);
+
+  // The key for the next caption goes where that link leads.
+  await she.page.keyboard.press('n');
+  await she.seesRun(following.title);
 });
 
 test('the scenario menu opens the gallery, which searches all names', async ({ visit }) => {
