@@ -27,7 +27,7 @@ export function Dialog({ title, help, isSheet = false, onClose = closeDialog, ch
   const box = useRef<HTMLDialogElement>(null);
   const id = useId();
   /** A text selection may end on the backdrop, so only a press that began there closes the dialog. */
-  const beside = useRef(false);
+  const beganOnBackdrop = useRef(false);
 
   useEffect(() => (isSheet ? undefined : noteModal()), []);
   useEffect(() => {
@@ -54,9 +54,9 @@ export function Dialog({ title, help, isSheet = false, onClose = closeDialog, ch
         if (e.currentTarget.isConnected) onClose();
       }}
       // A press on the backdrop targets the dialog element itself.
-      onPointerDown={(e) => (beside.current = e.target === e.currentTarget)}
+      onPointerDown={(e) => (beganOnBackdrop.current = e.target === e.currentTarget)}
       onClick={(e) => {
-        if (!isSheet && beside.current && e.target === e.currentTarget) onClose();
+        if (!isSheet && beganOnBackdrop.current && e.target === e.currentTarget) onClose();
       }}
     >
       <div class="dialog-body">

@@ -16,8 +16,7 @@ import {
 } from '../../state/run/run';
 import { clearSelection, closeAnswer, inspectReplica, question, selected } from '../../state/run/selection';
 import { neighbouringSpeed } from '../../state/run/preferences';
-import { startCutting, stopCutting } from '../../stage/input/tool';
-import { tool } from '../../stage/input/tool';
+import { startCutting, stopCutting, tool } from '../../stage/input/tool';
 import {
   closePanel,
   isSeen,
@@ -29,8 +28,15 @@ import { focusRequestField } from '../../panels/layout/request-field';
 import { inStory, endIntroduction } from '../../state/places/introduction';
 import { presenting } from '../../state/places/presenting';
 import { toggleSettings, closeSettings } from '../../state/places/settings-sheet';
-import { showDialog, showPlace, closeDialog, toggleDialog } from '../../ui/dialogs';
-import { openDialog, openPlace, type DialogName } from '../../ui/dialogs';
+import {
+  closeDialog,
+  openDialog,
+  openPlace,
+  showDialog,
+  showPlace,
+  toggleDialog,
+  type DialogName,
+} from '../../ui/dialogs';
 import type { KeyName } from '../../panels/page/help';
 import { startOver } from '../../panels/settings/start-over';
 import { copyLink } from '../../panels/share/copy-link';

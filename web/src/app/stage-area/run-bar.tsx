@@ -85,11 +85,7 @@ export function viewGroups(phone: boolean) {
       items: [
         canShowChart.value &&
           !inStory.value && { text: 'What clients see', on: showsChart.value, run: toggleChart },
-        {
-          text: 'More timeline buttons',
-          on: timeTools.value,
-          run: toggleTimeTools,
-        },
+        { text: 'More timeline buttons', on: timeTools.value, run: toggleTimeTools },
         { text: 'Timeline legend', run: explainMarks },
       ],
     },

@@ -1,10 +1,9 @@
 /** Start-up work that waits until the cluster runs. */
 import { workbench } from '../../panels/layout/workbench';
-import { beginIntroduction } from '../../state/places/introduction';
+import { beginIntroduction, inStory } from '../../state/places/introduction';
 import { cacheForOffline } from '../../panels/page/offline';
 import { syncAddress } from '../../panels/share/address';
 import { isActivityAddress, openView, routeOf } from '../routes/routes';
-import { inStory } from '../../state/places/introduction';
 import { syncSpeedToStorage } from '../../state/run/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../../state/browser/storage';
 import { activities, openLessonBefore } from '../../state/learner/learning';
@@ -46,29 +45,40 @@ function resumeIntroduction(): void {
   inStory.subscribe((runs) => writeStorage(IN_INTRODUCTION, runs ? 'yes' : null, 'sessionStorage'));
 }
 
+function reopenWorkbench(): void {
+  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
+  workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
+}
+
 export async function settled(): Promise<void> {
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
   await syncAddress({ routeOf, isActivityAddress, openView }, restoresFirst ? restoreActivity : undefined);
-  if (frame.peek() === null) {
-    // The link was refused. Opening a run clears errors, but this one explains why it is another run.
-    const restoreNotices = keepNotices();
-    await open(embedded ? FIRST_SCENARIO : FREE_PLAY);
-    restoreNotices();
-  }
+
+  if (frame.peek() === null) await replaceRefusedLink();
   if (embedded) return;
+
   resumeIntroduction();
   syncSpeedToStorage();
-  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
-  workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
+  reopenWorkbench();
+
   // Wait, so that fetching the remaining files does not slow down the start.
   setTimeout(() => void cacheForOffline(), OFFLINE_DELAY);
   if (!restoresFirst) await restoreActivity();
 }
 
+/** Opening a run clears errors, but the link's error explains why the stage shows another run. */
+async function replaceRefusedLink(): Promise<void> {
+  const restoreNotices = keepNotices();
+  await open(embedded ? FIRST_SCENARIO : FREE_PLAY);
+  restoreNotices();
+}
+
 async function restoreActivity(): Promise<void> {
   const left = openLessonBefore();
   if (left === null) return;
+
   await activities();
-  await (await importOrNotify(() => import('../../lessons/state/restore')))?.restoreTask(left);
+  const restore = await importOrNotify(() => import('../../lessons/state/restore'));
+  await restore?.restoreTask(left);
 }

@@ -11,7 +11,7 @@ const MAX_WATCHED = 20;
 
 const state = {
   /** The expressions, as they were typed. */
-  expressions: signal<readonly string[]>(before()),
+  expressions: signal<readonly string[]>(storedExpressions()),
   /** The value of each. */
   values: signal<ReadonlyMap<string, Valued>>(new Map()),
 };
@@ -20,19 +20,19 @@ export const { expressions, values } = readOnly(state);
 
 export function watchExpression(text: string): void {
   const now = expressions.value;
-  if (text !== '' && !now.includes(text) && now.length < MAX_WATCHED) set([...now, text]);
+  if (text !== '' && !now.includes(text) && now.length < MAX_WATCHED) replaceExpressions([...now, text]);
 }
 
 export function unwatch(text: string): void {
-  set(expressions.value.filter((other) => other !== text));
+  replaceExpressions(expressions.value.filter((other) => other !== text));
 }
 
-function set(texts: readonly string[]): void {
+function replaceExpressions(texts: readonly string[]): void {
   state.expressions.value = texts;
   writeStorage(STORAGE_KEY, JSON.stringify(texts));
 }
 
-function before(): string[] {
+function storedExpressions(): string[] {
   try {
     const read = JSON.parse(readStorage(STORAGE_KEY) ?? '[]') as unknown;
     return Array.isArray(read) ? read.filter((text) => typeof text === 'string').slice(0, MAX_WATCHED) : [];
@@ -43,26 +43,27 @@ function before(): string[] {
 
 /** Asks for the values at each frame, one question at a time. Returns a function that stops it. */
 export function syncValues(frames: ReadonlySignal<Frame | null>): () => void {
-  let asking = false;
-  let again = false;
+  let isAsking = false;
+  /** Whether another frame has come while a question was open. */
+  let isOutdated = false;
   /** The expressions that crashed the core. Asking again after the run is restored would crash it again. */
   let failed: readonly string[] | null = null;
 
-  const look = async (texts: readonly string[]): Promise<void> => {
-    asking = true;
+  const fetchValues = async (texts: readonly string[]): Promise<void> => {
+    isAsking = true;
     const answer = await inquire({ ask: 'values', of: [...texts] });
-    asking = false;
+    isAsking = false;
     if (answer === null) failed = texts;
     if (answer?.ask === 'values')
       state.values.value = new Map(answer.values.map((value, i) => [texts[i]!, value]));
-    if (again && expressions.peek() !== failed) void look(expressions.peek());
-    again = false;
+    if (isOutdated && expressions.peek() !== failed) void fetchValues(expressions.peek());
+    isOutdated = false;
   };
 
   return effect(() => {
     const texts = expressions.value;
     if (frames.value === null || texts.length === 0 || texts === failed) return;
-    if (asking) again = true;
-    else void look(texts);
+    if (isAsking) isOutdated = true;
+    else void fetchValues(texts);
   });
 }

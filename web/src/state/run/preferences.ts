@@ -1,9 +1,8 @@
 /** Choices that the browser remembers: the speed, and single-key shortcuts. */
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import { writeStorage, readStorage, SHORTCUTS_OFF_KEY, readStorageOnReload } from '../browser/storage';
 import { playControls } from './run';
 import { SPEEDS } from './play-controls';
-import { readOnly } from '../read-only';
 
 const SPEED_KEY = 'raft-playground.speed';
 
@@ -34,16 +33,15 @@ export function neighbouringSpeed(speed: number, direction: 1 | -1): number {
   return found ?? (direction === 1 ? SPEEDS.at(-1) : SPEEDS[0]) ?? speed;
 }
 
-// Whether single letters, digits and signs are shortcuts. People who use speech input, or often hit keys by mistake,
-// can switch that off (WCAG 2.1.4).
+const hasSingleKeys = signal(readStorage(SHORTCUTS_OFF_KEY) === null);
 
-const state = {
-  singleKeys: signal(readStorage(SHORTCUTS_OFF_KEY) === null),
-};
-
-export const { singleKeys } = readOnly(state);
+/**
+ * Whether single letters, digits and signs are shortcuts. People who use speech input, or often hit keys by mistake,
+ * can switch that off (WCAG 2.1.4).
+ */
+export const singleKeys: ReadonlySignal<boolean> = hasSingleKeys;
 
 export function setSingleKeys(on: boolean): void {
-  state.singleKeys.value = on;
+  hasSingleKeys.value = on;
   writeStorage(SHORTCUTS_OFF_KEY, on ? null : 'true');
 }
