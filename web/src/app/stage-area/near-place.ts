@@ -1,7 +1,7 @@
 /** Chooses where the button bar of a selection goes. All boxes here are in the window's pixels. */
 import { clamp, type Box, type Layout, type Point } from '../../stage/layout/geometry';
 import { trayOutlines } from '../../stage/layout/label-layout';
-import { placedLabels } from '../../stage/view/stage-view';
+import { placedLabels } from '../../stage/view/late-parts';
 
 interface Anchor {
   /** The selection's center, in the scene. */
