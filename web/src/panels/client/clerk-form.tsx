@@ -7,7 +7,7 @@ import { act, frame } from '../../state/run/run';
 import { Segments } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { announceAnswer } from '../page/announcer';
-import * as form from './next-request';
+import { editForm, form, useAsked } from './next-request';
 
 type Verb = 'put' | 'get' | 'append';
 
@@ -23,11 +23,15 @@ const KEYS = ['x', 'y', 'z'];
 const asOptions = (names: string[]) => names.map((name): [string, string] => [name, name]);
 
 export function ClerkForm({ hasVersions }: { hasVersions: boolean }) {
-  const [verb, key, refused] = [useSignal<Verb>('put'), useSignal('x'), useSignal<string | null>(null)];
-  form.useAsked((asked) => void (form.client.value = asked.client ?? form.client.value));
+  const verb = useSignal<Verb>('put');
+  const key = useSignal('x');
+  const refused = useSignal<string | null>(null);
+  useAsked(({ client }) => {
+    if (client) editForm({ client });
+  });
 
   const clients = clientNames(clientCount.value);
-  const client = clients.includes(form.client.value) ? form.client.value : 'C1';
+  const client = clients.includes(form.value.client) ? form.value.client : 'C1';
   const op = hasVersions && verb.value === 'append' ? 'put' : verb.value;
   const send = async (): Promise<void> => {
     const now = frame.peek()?.now ?? 0;
@@ -55,7 +59,7 @@ export function ClerkForm({ hasVersions }: { hasVersions: boolean }) {
           label="Clerk"
           value={client}
           options={asOptions(clients)}
-          set={(one) => (form.client.value = one)}
+          set={(one) => editForm({ client: one })}
         />
         <Select label="Key" value={key.value} options={asOptions(KEYS)} set={(one) => (key.value = one)} />
       </div>

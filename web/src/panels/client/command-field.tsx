@@ -6,7 +6,7 @@ import { addStyles } from '../../add-styles';
 import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
-import { line, ownKey, useAsked } from './next-request';
+import { line, noteSentKey, ownKey, typeLine, useAsked } from './next-request';
 import { room } from '../../state/browser/screen-size';
 import { examplePut, examples } from './examples';
 import css from './command-field.css?inline';
@@ -45,7 +45,7 @@ export function CommandField({ isCompact = false, children }: Props) {
   const recall = useRef({ offset: 0, typed: '' });
 
   const edit = (text: string): void => {
-    line.value = text;
+    typeLine(text);
     recall.current = { offset: 0, typed: text };
     refusal.value = null;
   };
@@ -121,7 +121,7 @@ export function CommandField({ isCompact = false, children }: Props) {
     }
 
     if (sentLines.at(-1) !== text) sentLines.push(text);
-    ownKey.value = result.key;
+    noteSentKey(result.key);
     // The next line may have begun.
     if (line.peek() === text) edit('');
 
@@ -144,7 +144,7 @@ export function CommandField({ isCompact = false, children }: Props) {
     if (next === undefined) return;
 
     recall.current.offset += by;
-    line.value = next;
+    typeLine(next);
     refusal.value = null;
     isOpen.value = true;
   };

@@ -10,7 +10,7 @@ import { act, frame, playback, shownName } from '../../state/run/run';
 import { Segments } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { announceAnswer } from '../page/announcer';
-import * as form from './next-request';
+import { editForm, form, useAsked } from './next-request';
 
 const OPS: ['put' | 'get', string][] = [
   ['put', 'put'],
@@ -21,8 +21,8 @@ const OPS: ['put' | 'get', string][] = [
 const NEXT_COMMAND: Op = { op: 'put', key: 'command', value: '' };
 
 function operation(): Op {
-  const key = form.key.value;
-  return form.op.value === 'put' ? { op: 'put', key, value: form.value.value } : { op: 'get', key };
+  const { op, key, value } = form.value;
+  return op === 'put' ? { op, key, value } : { op, key };
 }
 
 export function ProgramForm() {
@@ -30,20 +30,20 @@ export function ProgramForm() {
   const refused = useSignal<string | null>(null);
   const clients = clientNames(clientCount.value);
   const replicas = replicaNames(replicaCount.value);
-  const op = form.op.value;
+  const entered = form.value;
 
-  form.useAsked((asked) => {
-    if (asked.client) form.client.value = asked.client;
-    if (asked.to) form.to.value = asked.to;
-    if (!asked.client && !asked.to) form.op.value = 'put';
+  useAsked((asked) => {
+    if (asked.client) editForm({ client: asked.client });
+    if (asked.to) editForm({ to: asked.to });
+    if (!asked.client && !asked.to) editForm({ op: 'put' });
 
     keyField.current?.focus();
     keyField.current?.select();
   });
 
   // The client or replica chosen in an earlier run may not exist in this one.
-  const client = clients.includes(form.client.value) ? form.client.value : (clients[0] ?? 'C1');
-  const to = replicas.includes(form.to.value) ? form.to.value : 'leader';
+  const client = clients.includes(entered.client) ? entered.client : (clients[0] ?? 'C1');
+  const to = replicas.includes(entered.to) ? entered.to : 'leader';
 
   const hasCommands = playback.value?.presentation.startsCommands === true;
   const forbidden = forbids.value?.kinds('request');
@@ -65,10 +65,10 @@ export function ProgramForm() {
     >
       {hasCommands ? null : (
         <>
-          <Segments label="Operation" value={op} options={OPS} set={(v) => (form.op.value = v)} />
+          <Segments label="Operation" value={entered.op} options={OPS} set={(op) => editForm({ op })} />
           <div class="pair">
-            <Text label="Key" of={form.key} field={keyField} />
-            {op === 'put' ? <Text label="Value" of={form.value} /> : null}
+            <Text label="Key" name="key" field={keyField} />
+            {entered.op === 'put' ? <Text label="Value" name="value" /> : null}
           </div>
         </>
       )}
@@ -77,7 +77,7 @@ export function ProgramForm() {
           label="Client"
           value={client}
           options={clients.map((name) => [name, shownName(name)])}
-          set={(v) => (form.client.value = v)}
+          set={(name) => editForm({ client: name })}
         />
         <Select
           label="To"
@@ -86,7 +86,7 @@ export function ProgramForm() {
             ['leader', 'current leader'],
             ...replicas.map((name): [string, string] => [name, shownName(name)]),
           ]}
-          set={(v) => (form.to.value = v)}
+          set={(name) => editForm({ to: name })}
         />
       </div>
       <button
@@ -107,11 +107,11 @@ export function ProgramForm() {
 
 interface TextProps {
   label: string;
-  of: typeof form.key;
+  name: 'key' | 'value';
   field?: RefObject<HTMLInputElement | null>;
 }
 
-function Text({ label, of, field }: TextProps) {
+function Text({ label, name, field }: TextProps) {
   return (
     <label class="field">
       <span class="label">{label}</span>
@@ -122,8 +122,8 @@ function Text({ label, of, field }: TextProps) {
         autoComplete="off"
         autoCapitalize="off"
         spellcheck={false}
-        value={of.value}
-        onInput={(e) => (of.value = e.currentTarget.value)}
+        value={form.value[name]}
+        onInput={(e) => editForm({ [name]: e.currentTarget.value })}
       />
     </label>
   );
