@@ -2,11 +2,12 @@
  * The events in the list: the newest ones, or older ones that the user scrolled back to.
  *
  * `watchEvents` is the request. The engine responds with an `eventList` in a later frame, which `merge` puts
- * into `held`. While `following` is on, each response replaces the list. `events.tsx` turns it off when the user
- * leaves the list's end. `readBack` then asks for older events, which are added at the front.
+ * into `held`. While `following` is on, each response replaces the list. It is off once the user
+ * has left the list's end. `readBack` then asks for older events, which are added at the front.
  */
 import { computed, effect, signal } from '@preact/signals';
 import type { EventKind, EventView } from '../../engine/protocol/protocol';
+import { readOnly } from '../../state/read-only';
 import { changedFrame } from '../../state/run/paced-frame';
 import { runsSeen } from '../../state/run/run';
 import { stopWatchingEvents, watchEvents, type EventFilter } from '../../state/run/selection';
@@ -18,12 +19,20 @@ const WIDEST_WINDOW = 320;
 /** Scrolling back past this many events drops the newest ones. */
 const MAX_HELD = 600;
 
-export const who = signal('');
-export const kind = signal<EventKind | ''>('');
+const state = {
+  /** The replica and the kind of the events to list. Empty for all. */
+  who: signal(''),
+  kind: signal<EventKind | ''>(''),
+  /** Whether the list stays at the newest event. */
+  following: signal(true),
+  /** The events in the list, oldest first. */
+  held: signal<readonly EventView[]>([]),
+};
+
+export const { who, kind, following, held } = readOnly(state);
+
 /** While scrolling back: fetch events with numbers below this. */
 const before = signal<number | null>(null);
-export const following = signal(true);
-export const held = signal<readonly EventView[]>([]);
 const fetchedCount = signal(WINDOW);
 const run = computed(() => `${runsSeen.value}.${changedFrame.value?.branch}`);
 
@@ -41,13 +50,25 @@ let heldKey = '';
 function startOver(key: string): void {
   if (key === heldKey) return;
   heldKey = key;
-  held.value = [];
+  state.held.value = [];
   follow();
+}
+
+export function filterByReplica(name: string): void {
+  state.who.value = name;
+}
+
+export function filterByKind(chosen: EventKind | ''): void {
+  state.kind.value = chosen;
+}
+
+export function stopFollowing(): void {
+  state.following.value = false;
 }
 
 export function follow(): void {
   before.value = null;
-  following.value = true;
+  state.following.value = true;
 }
 
 /** Fetches the events before the oldest held one, if any. */
@@ -126,7 +147,7 @@ export function syncEvents(): () => void {
       const { eventList: arrived, events: eventCount = 0 } = changedFrame.value ?? {};
       // A restarted run has fewer events than the list holds.
       if (eventCount < (held.peek().at(-1)?.number ?? 0)) follow();
-      if (arrived) held.value = merge(held.peek(), arrived, following.value);
+      if (arrived) state.held.value = merge(held.peek(), arrived, following.value);
     }),
     effect(fitWindow),
   ];

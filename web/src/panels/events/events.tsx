@@ -9,7 +9,19 @@ import { frame, shownName } from '../../state/run/run';
 import { askWhy, hover, inspect, type Hover, type Pick } from '../../state/run/selection';
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from '../../ui/select';
-import { follow, following, isFullOfRepeats, syncEvents, kind, readBack, rows, who } from './event-window';
+import {
+  filterByKind,
+  filterByReplica,
+  follow,
+  following,
+  isFullOfRepeats,
+  kind,
+  readBack,
+  rows,
+  stopFollowing,
+  syncEvents,
+  who,
+} from './event-window';
 import { addStyles } from '../../add-styles';
 import css from './events.css?inline';
 
@@ -30,14 +42,14 @@ export function EventsPanel() {
             ['', 'All replicas'],
             ...replicaNames(replicas.value).map((n): [string, string] => [n, shownName(n, 20)]),
           ]}
-          set={(v) => (who.value = v)}
+          set={filterByReplica}
         />
         <Select
           bare
           label="Kind"
           value={kind.value}
           options={[['', 'All kinds'], ...(Object.entries(KIND_NAMES) as [EventKind, string][])]}
-          set={(v) => (kind.value = v)}
+          set={filterByKind}
         />
       </header>
       <List />
@@ -95,13 +107,13 @@ function usePlace(box: RefObject<HTMLUListElement | null>, events: readonly Even
       return;
     }
     if (following.peek()) height.current = list.scrollHeight;
-    following.value = false;
+    stopFollowing();
     if (list.scrollTop < 80) readBack();
   };
 }
 
 function showEarlier(): void {
-  following.value = false;
+  stopFollowing();
   readBack();
 }
 
@@ -127,7 +139,8 @@ function List() {
     if (to !== undefined) {
       e.preventDefault();
       const event = events[Math.max(0, Math.min(to, events.length - 1))];
-      following.value = event === events.at(-1);
+      if (event === events.at(-1)) follow();
+      else stopFollowing();
       point(event);
       document.getElementById(`event-${event?.number}`)?.scrollIntoView({ block: 'nearest' });
     } else if (e.key === 'Enter' && events[at]) {
