@@ -4,21 +4,19 @@ import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { goTo } from '../../state/run/moment';
 import { past } from '../../state/inquiries/recording';
-import { hover } from '../../state/run/selection';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/run/paced-frame';
 import { barHeight, SMALLEST } from './bar-size';
 import { Gestures } from './gestures';
 import {
-  barsWidth,
   cursor,
   drawn,
   fit,
   limits,
   linked,
-  pointed,
-  pointedAt,
-  rowsRoom,
+  noteBarsWidth,
+  noteRowsRoom,
+  pointAt,
   setSpan,
   span,
   moveCursor,
@@ -56,7 +54,7 @@ export function Chart({ axis, rows }: ChartParts) {
       : { size: SMALLEST, bars: [], points: [], bands: [] },
   );
 
-  useSignalEffect(() => void (barsWidth.value = full.value > 0 ? width.value : null));
+  useSignalEffect(() => noteBarsWidth(full.value > 0 ? width.value : null));
 
   // Scroll the operation under the keyboard cursor into view.
   useSignalEffect(() => {
@@ -76,7 +74,7 @@ export function Chart({ axis, rows }: ChartParts) {
     const observer = new ResizeObserver(() => {
       full.value = scroller.current?.clientWidth ?? 0;
       // Unlike the width above, this does not change when the rows get a scrollbar.
-      rowsRoom.value = { width: chart.clientWidth, height: chart.clientHeight - AXIS.height - 1 };
+      noteRowsRoom(chart.clientWidth, chart.clientHeight - AXIS.height - 1);
     });
     observer.observe(chart);
     const barOf = (event: PointerEvent) => {
@@ -92,12 +90,7 @@ export function Chart({ axis, rows }: ChartParts) {
         setSpan(panned(span.peek(), (-dx / width.peek()) * (to - from), limits.peek()));
         scroller.current!.scrollTop -= dy;
       },
-      point: (event) => {
-        const bar = event ? barOf(event) : null;
-        if (bar?.operation === pointed.peek()?.operation) return;
-        pointed.value = bar;
-        hover(bar && pointedAt(bar.operation));
-      },
+      point: (event) => pointAt(event ? barOf(event) : null),
       click: (event) => {
         const bar = barOf(event);
         if (bar) moveCursor(bar.operation);

@@ -3,10 +3,11 @@ import { computed, effect, signal } from '@preact/signals';
 import { clientName, replicaNames } from '../../engine/protocol/packed';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol/protocol';
 import { past } from '../../state/inquiries/recording';
+import { readOnly } from '../../state/read-only';
 import { linkFailure, linkTimeouts } from '../../state/run/linked-run';
 import { frame, runsSeen } from '../../state/run/run';
 import { replicas } from '../../state/run/paced-frame';
-import { hovered, type Hover } from '../../state/run/selection';
+import { hover, hovered, type Hover } from '../../state/run/selection';
 import { bandsOf, programBandsOf, sharedBandsOf } from './bands';
 import { largestSize, SMALLEST } from './bar-size';
 import { firstCrash, spanAtEnd, spanAtFault, spanOfTakeover } from './first-span';
@@ -19,6 +20,32 @@ import { panned, showing, whole, zoomed, type Span } from './span';
 
 /** The length of an empty history, in µs. */
 const MIN_LENGTH_US = 1000;
+
+const state = {
+  /** The index of the operation under the keyboard cursor. */
+  cursor: signal<number | null>(null),
+  /** The bar under the pointer. */
+  pointed: signal<Bar | null>(null),
+};
+
+export const { cursor, pointed } = readOnly(state);
+
+/** What the reader has chosen: a span, or the whole history as it grows. */
+const chosen = signal<Span | 'whole' | null>(null);
+
+/** The room for the rows, in pixels. Null until it is known. */
+const rowsRoom = signal<{ width: number; height: number } | null>(null);
+
+/** The width of the bars' area, in pixels. Null until it is known. */
+const barsWidth = signal<number | null>(null);
+
+export function noteRowsRoom(width: number, height: number): void {
+  rowsRoom.value = { width, height };
+}
+
+export function noteBarsWidth(width: number | null): void {
+  barsWidth.value = width;
+}
 
 const operations = computed(() => withTimeouts(past.value?.operations ?? [], linkTimeouts.value));
 
@@ -40,9 +67,6 @@ const atSmallestSize = computed<Drawn | null>(() => {
   return drawnOf(marked, rowsOf(marked, isShort.value), bands, now.report, programBandsOf(now.faults));
 });
 
-/** The room for the rows, in pixels. Null until it is known. */
-export const rowsRoom = signal<{ width: number; height: number } | null>(null);
-
 const barSize = computed(() => {
   if (isShort.value) return shortSize.value;
 
@@ -57,12 +81,6 @@ const recorded = computed<Drawn | null>(() => {
 });
 
 export const limits = computed<Span>(() => whole(Math.max(past.value?.at ?? 0, MIN_LENGTH_US)));
-
-/** The width of the bars' area, in pixels. Null until it is known. */
-export const barsWidth = signal<number | null>(null);
-
-/** What the reader has chosen: a span, or the whole history as it grows. */
-const chosen = signal<Span | 'whole' | null>(null);
 
 /** Until the reader chooses, a test's panic shows where the bug is likely. This lasts while the recording ends there. */
 const afterPanic = computed<Span | null>(() => {
@@ -100,18 +118,12 @@ export const labelLinesHeight = computed(
   () => (drawn.value?.rows.height ?? 0) - (recorded.value?.rows.height ?? 0),
 );
 
-/** The index of the operation under the keyboard cursor. */
-export const cursor = signal<number | null>(null);
-
-// Reset both for a new run.
+// A new run begins without a chosen span or a cursor.
 effect(() => {
   if (runsSeen.value === 0) return;
   chosen.value = null;
-  cursor.value = null;
+  state.cursor.value = null;
 });
-
-/** The bar under the pointer. */
-export const pointed = signal<Bar | null>(null);
 
 /**
  * The operation hovered elsewhere: directly, by its log entry, or by its first request while in flight.
@@ -131,11 +143,19 @@ export const linked = computed<number | null>(() => {
 });
 
 /** The hover state for an operation, including its entry in all logs. */
-export function pointedAt(at: number): Hover {
+function pointedAt(at: number): Hover {
   const { client: name, invoked: asked } = drawn.peek()!.operations[at]!;
   const index = past.peek()?.entries[at] ?? 0;
   const entries = { logs: replicaNames(replicas.peek()), first: index, last: index };
   return { kind: 'operation', name, asked, ...(index > 0 ? { entries } : {}) };
+}
+
+/** Marks the bar under the pointer, here and on the stage. */
+export function pointAt(bar: Bar | null): void {
+  if (bar?.operation === pointed.peek()?.operation) return;
+
+  state.pointed.value = bar;
+  hover(bar && pointedAt(bar.operation));
 }
 
 function askedBy(id: number): { name: string; asked: number } | null {
@@ -174,7 +194,7 @@ export function zoom(factor: number): void {
 export function moveCursor(operation: number): void {
   const details = drawn.value?.operations[operation];
   if (!details) return;
-  cursor.value = operation;
+  state.cursor.value = operation;
   const moved = showing(span.value, details.invoked, details.returned ?? details.invoked, limits.value);
   if (moved !== span.value) setSpan(moved);
 }
@@ -182,6 +202,6 @@ export function moveCursor(operation: number): void {
 /** Another run reuses the indices for other operations. */
 effect(() => {
   const count = past.value?.operations.length ?? 0;
-  if ((cursor.peek() ?? -1) >= count) cursor.value = null;
-  pointed.value = null;
+  if ((cursor.peek() ?? -1) >= count) state.cursor.value = null;
+  state.pointed.value = null;
 });
