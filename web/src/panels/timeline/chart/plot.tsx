@@ -16,7 +16,7 @@ import { colours } from '../../../ui/format';
 import { trackDuration } from '../line';
 import { raftName } from '../../settings/raft-choice';
 import { dotsPath, nearestDot, NO_ANSWER_Y, PLOT_HEIGHT, scaleFor, type Scale } from './geometry';
-import { explainOutage, selectedRequest } from './selection';
+import { explainOutage, selectedRequest, selectRequest } from './selection';
 import { hasOwnMachine } from '../../../state/run/run';
 
 /** The three kinds of dot differ in shape, so that they need no color. */
@@ -119,7 +119,7 @@ function Requests({ measured, dots, scale, width }: Drawing & { dots: RequestDot
 
     event.preventDefault();
     event.stopPropagation();
-    selectedRequest.value = dots[next]?.number ?? null;
+    selectRequest(dots[next]?.number ?? null);
   };
 
   return (
@@ -135,8 +135,7 @@ function Requests({ measured, dots, scale, width }: Drawing & { dots: RequestDot
       onKeyDown={onKeyDown}
       onClick={(event) => {
         const { left, top } = event.currentTarget.getBoundingClientRect();
-        selectedRequest.value =
-          nearestDot(dots, scale, event.clientX - left, event.clientY - top)?.number ?? null;
+        selectRequest(nearestDot(dots, scale, event.clientX - left, event.clientY - top)?.number ?? null);
       }}
     >
       <svg width={width} height={PLOT_HEIGHT} aria-hidden="true">

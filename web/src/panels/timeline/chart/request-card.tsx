@@ -4,7 +4,7 @@ import { frame } from '../../../state/run/run';
 import { useInquiry } from '../../../state/inquiries/use-inquiry';
 import { ms } from '../../../ui/format';
 import { Icon } from '../../../ui/icons';
-import { askAt, branchEnd, selectedRequest } from './selection';
+import { askAt, branchEnd, selectedRequest, selectRequest } from './selection';
 
 export function RequestCard() {
   const found = useInquiry(() => ({ ask: 'parts', request: selectedRequest.value ?? 0 }), branchEnd)?.found;
@@ -14,7 +14,7 @@ export function RequestCard() {
   const result = answered === null ? 'has no answer' : `took ${ms(answered - asked)} ms`;
 
   const close = (): void => {
-    selectedRequest.value = null;
+    selectRequest(null);
     document.querySelector<HTMLElement>('.client-requests, .client-text')?.focus();
   };
   const explain = (): void => {

@@ -1,5 +1,5 @@
 /** What the reader has selected in the chart, and the way from there to "Why?". */
-import { computed, signal } from '@preact/signals';
+import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { MeasuredOutage } from '../../../engine/words/measurement';
 import type { Question } from '../../../engine/protocol/protocol';
 import { goTo } from '../../../state/run/moment';
@@ -7,13 +7,20 @@ import { slowFrame } from '../../../state/run/paced-frame';
 import { runsSeen } from '../../../state/run/run';
 import { askWhy } from '../../../state/run/selection';
 
+const selected = signal<number | null>(null);
+
 /** The selected request, by its place among all requests of the run. */
-export const selectedRequest = signal<number | null>(null);
+export const selectedRequest: ReadonlySignal<number | null> = selected;
+
+/** Null ends the selection. */
+export function selectRequest(number: number | null): void {
+  selected.value = number;
+}
 
 /** Other runs and branches reuse the numbers, so the selection ends with them. Returns a function that stops this. */
 export function syncSelection(): () => void {
   const branch = computed(() => `${runsSeen.value} ${slowFrame.value?.branch}`);
-  return branch.subscribe(() => (selectedRequest.value = null));
+  return branch.subscribe(() => selectRequest(null));
 }
 
 /** Changes whenever the branch on screen has more to show. Going back in time does not change it. */

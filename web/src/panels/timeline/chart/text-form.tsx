@@ -11,7 +11,7 @@ import {
 } from '../../../engine/words/measurement';
 import { count } from '../../../ui/format';
 import { FigureList } from '../figure-list';
-import { explainOutage, selectedRequest } from './selection';
+import { explainOutage, selectRequest } from './selection';
 import { hasOwnMachine } from '../../../state/run/run';
 
 const MAX_ROWS = 50;
@@ -41,7 +41,7 @@ export function TextForm({ measured, dots }: { measured: Measurement; dots: Requ
   const writeName = hasOwnMachine.value ? 'Call' : 'Put';
   const requests = slowest.map((dot) => (
     <li key={dot.number}>
-      <button class="go" onClick={() => (selectedRequest.value = dot.number)}>
+      <button class="go" onClick={() => selectRequest(dot.number)}>
         {dot.is_get ? 'Get' : writeName} at {millis(dot.asked_ms)} took {millis(dot.latency_ms!)}
       </button>
     </li>
