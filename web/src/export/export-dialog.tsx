@@ -10,7 +10,7 @@ import css from './export.css?inline';
 import { FilmForm } from './film-form';
 import { saveJournal, SHIVIZ_PATTERN } from './journal';
 import { saveStage } from './picture';
-import { doing, outcome, stop, work, ExportError } from './work';
+import { doing, stop, work, ExportError } from './work';
 import { hasOwnMachine } from '../state/run/run';
 
 addStyles(css);
@@ -18,7 +18,7 @@ addStyles(css);
 export function ExportDialog() {
   // Closing the dialog cancels the export.
   useEffect(() => stop, []);
-  const busy = work.value !== null;
+  const busy = work.value?.is === 'running';
   const picture = (form: 'svg' | 'png') =>
     doing('Drawing the picture', async () => (await saveStage(form)) ?? noRun());
   return (
@@ -102,13 +102,13 @@ function Row({ name, of, busy, children }: RowProps) {
 }
 
 function Progress() {
-  const [now, result] = [work.value, outcome.value];
+  const now = work.value;
   return (
-    <div class="export-end" data-tells={now !== null || result !== null}>
-      <p role="status" class={result?.bad ? 'wrong' : undefined}>
-        {now ? `${now.doing}.` : result?.text}
+    <div class="export-end" data-tells={now !== null}>
+      <p role="status" class={now?.is === 'failed' ? 'wrong' : undefined}>
+        {now?.is === 'running' ? `${now.doing}.` : now?.text}
       </p>
-      {now ? (
+      {now?.is === 'running' ? (
         <>
           <progress value={now.share} aria-label={now.doing} />
           <button onClick={stop}>Stop</button>

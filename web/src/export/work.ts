@@ -1,17 +1,13 @@
 /** Tracks the running export: one at a time, with progress and cancellation. */
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 
-export interface Work {
-  /** For example "Writing the trace". */
-  doing: string;
-  /** From 0 to 1. */
-  share: number;
-}
+/** `doing` is for example "Writing the trace", and `share` goes from 0 to 1. */
+type Work = { is: 'running'; doing: string; share: number } | { is: 'saved' | 'failed'; text: string };
 
-export const work = signal<Work | null>(null);
+const lastWork = signal<Work | null>(null);
 
-/** The result of the last export. */
-export const outcome = signal<{ text: string; bad: boolean } | null>(null);
+/** The export that runs, or how the last one ended. */
+export const work: ReadonlySignal<Work | null> = lastWork;
 
 let stopping: AbortController | null = null;
 
@@ -30,34 +26,33 @@ export async function doing(
   const own = new AbortController();
   stopping = own;
   const isOn = () => stopping === own;
-  outcome.value = null;
-  work.value = { doing: what, share: 0 };
+  lastWork.value = { is: 'running', doing: what, share: 0 };
+
   let result: string | ExportError;
   try {
     result = await task({
       stop: own.signal,
       at: (share) => {
-        if (isOn()) work.value = { doing: what, share };
+        if (isOn()) lastWork.value = { is: 'running', doing: what, share };
       },
     });
   } catch (failure) {
     result = new ExportError(failure instanceof Error ? failure.message : String(failure));
   }
   if (!isOn()) return;
+
   stopping = null;
-  work.value = null;
-  outcome.value =
+  lastWork.value =
     result instanceof ExportError
-      ? { text: result.why, bad: true }
-      : { text: `Saved ${result}.`, bad: false };
+      ? { is: 'failed', text: result.why }
+      : { is: 'saved', text: `Saved ${result}.` };
 }
 
 /** Cancels the running export without a message. */
 export function stop(): void {
   stopping?.abort();
   stopping = null;
-  work.value = null;
-  outcome.value = null;
+  lastWork.value = null;
 }
 
 /** The reason an export failed. */

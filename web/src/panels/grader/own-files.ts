@@ -4,12 +4,17 @@ import { textOf } from '../../files/decoded';
 import { add, type Cs3700Test } from '../../state/controls/grader';
 import { ScopedNotices } from '../../state/browser/notices';
 import { storeSharedTest, removeTest } from '../../state/learner/own-tests';
+import { readOnly } from '../../state/read-only';
 import { LARGEST } from '../../state/run/open-text';
 
-export const refused = signal<string | null>(null);
+const state = {
+  /** What was wrong with the last chosen files. */
+  refused: signal<string | null>(null),
+  /** The names of the last added files. */
+  taken: signal<string | null>(null),
+};
 
-/** The names of the last added files. */
-export const taken = signal<string | null>(null);
+export const { refused, taken } = readOnly(state);
 
 export async function addFiles(files: readonly File[]): Promise<void> {
   const wrong: string[] = [];
@@ -19,8 +24,8 @@ export async function addFiles(files: readonly File[]): Promise<void> {
     if (why === null) good.push(file.name);
     else wrong.push(`${file.name}: ${why}`);
   }
-  refused.value = wrong.join('; ') || null;
-  taken.value = good.join(', ') || null;
+  state.refused.value = wrong.join('; ') || null;
+  state.taken.value = good.join(', ') || null;
 }
 
 const removed = new ScopedNotices();

@@ -8,6 +8,7 @@ import type { Loss, Report } from '../../sources/logs/answer/why';
 import type { Opened } from '../../sources/sources';
 import type { Job, SourceOutcome, SourceCalls } from '../../sources/worker';
 import { room } from '../../state/browser/screen-size';
+import { readOnly } from '../../state/read-only';
 import { noteLinkedRun } from '../../state/run/linked-run';
 import { showBottomPanel } from '../layout/open-panels';
 import { type Bench, workbench, openWorkbench, closeWorkbench } from '../layout/workbench';
@@ -29,14 +30,20 @@ const BENCH = {
   Panel: onDemand(() => import('./answer').then((m) => m.Answer)),
 };
 
-/** The logs that were opened last, with their files: another member's log can be added to them. */
-export const logs = signal<(Opened & { report: Report; files: readonly File[] }) | null>(null);
-export const chosen = signal<Loss | undefined>(undefined);
-export const rebuilt = signal<Rebuilt | null>(null);
+const state = {
+  /** The logs that were opened last, with their files: another member's log can be added to them. */
+  logs: signal<(Opened & { report: Report; files: readonly File[] }) | null>(null),
+  /** The loss of a leader that the panel explains. */
+  chosen: signal<Loss | undefined>(undefined),
+  /** The scenario that was made from these logs. */
+  rebuilt: signal<Rebuilt | null>(null),
+  /** The job in progress. */
+  working: signal<{ share?: number; cancel(): void } | null>(null),
+};
 
-/** The job in progress. */
-export const working = signal<{ share?: number; cancel(): void } | null>(null);
+export const { logs, chosen, rebuilt, working } = readOnly(state);
 
+/** The playback of these logs, once it has been on the stage. */
 let player: Player | undefined;
 
 /** Resolves to null if it is cancelled, or replaced by another job. */
@@ -47,11 +54,11 @@ async function work(job: Job): Promise<SourceOutcome | null> {
   );
   const cancel = (): void => {
     worker.close();
-    working.value = null;
+    state.working.value = null;
   };
-  working.value = 'files' in job ? { share: 0, cancel } : { cancel };
+  state.working.value = 'files' in job ? { share: 0, cancel } : { cancel };
   const outcome = await worker
-    .call('work', [job], { onProgress: (share) => (working.value = { share, cancel }) })
+    .call('work', [job], { onProgress: (share) => (state.working.value = { share, cancel }) })
     .catch(() => ({ refused: 'Part of the page could not be loaded. Try again.' }));
   if (working.peek()?.cancel !== cancel) return null;
   cancel();
@@ -99,9 +106,9 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
   const opened = { ...outcome.opened, report, files };
   const worst = report.excerpt ? undefined : worstOf(report.losses);
   batch(() => {
-    logs.value = opened;
-    chosen.value = worst;
-    rebuilt.value = null;
+    state.logs.value = opened;
+    state.chosen.value = worst;
+    state.rebuilt.value = null;
   });
   player = undefined;
   openLogsPanel();
@@ -145,7 +152,7 @@ function worstOf(losses: readonly Loss[]): Loss | undefined {
 }
 
 export async function choose(loss: Loss): Promise<void> {
-  chosen.value = loss;
+  state.chosen.value = loss;
   await showAt(loss.at);
 }
 
@@ -184,7 +191,7 @@ export async function rebuildScenario(): Promise<void> {
     report: { ...report, losses: report.losses.slice(first, first + MAX_REBUILT) },
   });
   if (outcome && 'rebuilt' in outcome && !(await openText(outcome.rebuilt.text))) {
-    rebuilt.value = outcome.rebuilt;
+    state.rebuilt.value = outcome.rebuilt;
     inRealTime();
   }
 }

@@ -1,6 +1,7 @@
 /** The answer to "Why?". It follows a paused run step by step, and holds still to be read while the run plays. */
 import { computed, signal } from '@preact/signals';
 import type { Explanation, Question } from '../../engine/protocol/protocol';
+import { readOnly } from '../../state/read-only';
 import { poll } from '../../state/run/poll';
 import { goTo } from '../../state/run/moment';
 import { ask, changes, frame, playing } from '../../state/run/run';
@@ -17,7 +18,13 @@ interface Answered {
   hash?: string;
 }
 
-export const answer = signal<Answered | null>(null);
+const state = {
+  answer: signal<Answered | null>(null),
+  /** Freezes the answer after the user follows one of its links, until the run plays or the user asks again. */
+  held: signal(false),
+};
+
+export const { answer, held } = readOnly(state);
 
 /** Whether things have happened that the answer does not know of. A paused run gets a new answer in a moment. */
 export const isOutdated = computed(() => {
@@ -25,39 +32,36 @@ export const isOutdated = computed(() => {
   return hash !== undefined && hash !== frame.value?.hash && (playing.value || held.value);
 });
 
-/** Freezes the answer after the user follows one of its links, until the run plays or the user asks again. */
-export const held = signal(false);
-
 export function follow(at: number): void {
-  held.value = true;
+  state.held.value = true;
   void goTo(at);
 }
 
 export function askHere(): void {
   wanted.value = true;
-  held.value = false;
+  state.held.value = false;
 }
 
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
   if (question.about === 'call') {
-    answer.value = { at: question.at, explanation: question.explanation };
+    state.answer.value = { at: question.at, explanation: question.explanation };
     return () => undefined;
   }
 
   let answeredHash = '';
   let answeredChanges = -1;
-  answer.value = null;
+  state.answer.value = null;
   wanted.value = true;
-  held.value = false;
+  state.held.value = false;
   return poll({
     pace: 0,
     query: () => {
       const now = frame.value;
       if (question.about === 'outage') {
         // An outage's cause is gone once it is over. So the answer stays with its moment, until the reader changes the run.
-        held.value = !wanted.value && changes.value === answeredChanges && now?.hash !== answeredHash;
-      } else if (playing.value) held.value = false;
+        state.held.value = !wanted.value && changes.value === answeredChanges && now?.hash !== answeredHash;
+      } else if (playing.value) state.held.value = false;
 
       if (playing.value && !wanted.value) return null;
       if (now === null || held.value) return null;
@@ -71,7 +75,7 @@ export function syncAnswer(question: Question): () => void {
       answeredChanges = askedChanges;
       if (ended()) return false;
       wanted.value = false;
-      if (reply?.type === 'explained') answer.value = { at, hash, explanation: reply.answer };
+      if (reply?.type === 'explained') state.answer.value = { at, hash, explanation: reply.answer };
       return true;
     },
   });
