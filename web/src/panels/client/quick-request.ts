@@ -8,7 +8,7 @@ import { announceAnswer } from '../page/announcer';
 export type Request = Extract<Action, { do: 'request' }>;
 
 /** The requests that the open lesson's step asks for, and that have not been sent yet. */
-export const requestsOfTask = signal<readonly Request[]>([]);
+const requestsOfTask = signal<readonly Request[]>([]);
 
 /** Makes the buttons send these requests. Returns a function that brings back the usual ones. */
 export function offerRequests(requests: readonly Request[]): () => void {

@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import type { SourceLocation } from '../../engine/playback/events';
 import type { Player } from '../../engine/playback/player';
@@ -8,10 +8,12 @@ interface RecordedCode {
   Link: ComponentType<{ place: SourceLocation; alone: boolean }>;
 }
 
-/** The debugger sets this for a playback that comes with its code. */
-export const recordedCode = signal<RecordedCode | null>(null);
+const linked = signal<RecordedCode | null>(null);
+
+/** The last playback that came with its code. */
+export const recordedCode: ReadonlySignal<RecordedCode | null> = linked;
 
 /** Makes the inspector link the places in this playback to their code. */
 export function linkToCode(code: RecordedCode): void {
-  recordedCode.value = code;
+  linked.value = code;
 }

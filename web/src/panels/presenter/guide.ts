@@ -5,7 +5,7 @@ import { dismissDetails } from '../../state/run/selection';
 import { shown, hideFrontPanel } from '../layout/open-panels';
 
 /** Whether the lesson or exercise should show. An answer or the client form may cover it. */
-export const wantsGuide = signal(false);
+const wantsGuide = signal(false);
 
 /** Whether the lesson or exercise is showing beside the stage. */
 export const isGuideBeside = computed(() => presenting.value && wantsGuide.value && shown.value.length === 0);
@@ -15,14 +15,18 @@ effect(() => {
   document.documentElement.toggleAttribute('data-guide', isGuideBeside.value);
 });
 
-/** Steps through the lesson whose run is presented; null without one. Lessons provide it. */
-export const turnLesson = signal<((direction: 1 | -1) => Promise<void>) | null>(null);
+type Turn = (direction: 1 | -1) => Promise<void>;
+
+let turnLesson: Turn | null = null;
+
+/** Steps through the lesson or exercise that has the clicker. Returns null if none has it. */
+export const turnGuide = (direction: 1 | -1): Promise<void> | null => turnLesson?.(direction) ?? null;
 
 /** Lets a clicker step through a lesson or an exercise. Returns a function that gives the clicker back to the run. */
-export function lendClicker(turn: (direction: 1 | -1) => Promise<void>): () => void {
-  turnLesson.value = turn;
+export function lendClicker(turn: Turn): () => void {
+  turnLesson = turn;
   return () => {
-    if (turnLesson.peek() === turn) turnLesson.value = null;
+    if (turnLesson === turn) turnLesson = null;
   };
 }
 

@@ -14,7 +14,7 @@ import { addStyles } from '../../add-styles';
 import { closeDialog, openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
 import { Buttons, Clock } from '../timeline/play-controls';
-import { turnLesson } from './guide';
+import { turnGuide } from './guide';
 import { PresenterHead } from './head';
 import css from './presenter.css?inline';
 import { neighbouringSpeed } from '../../state/run/preferences';
@@ -49,7 +49,8 @@ function onFullScreen(): void {
 
 /** Goes on in the lesson, or plays to the scenario's next action or caption. */
 export async function nextStep(): Promise<void> {
-  if (turnLesson.value) await turnLesson.value(1);
+  const turning = turnGuide(1);
+  if (turning) await turning;
   else if (!(await toNextStep())) notifyAboutMoment('Nothing more is scripted after this moment.');
 }
 
@@ -61,10 +62,12 @@ function followClicker(): () => void {
     e.preventDefault();
     e.stopPropagation();
     if (e.repeat) return;
-    const forward = e.key === 'PageDown';
-    if (turnLesson.value) void turnLesson.value(forward ? 1 : -1);
-    else if (captions.value.length > 0 || hasLeftStory.value) void turnCaption(forward ? 1 : -1);
-    else void (forward ? nextStep() : jumpTo(true));
+
+    const direction = e.key === 'PageDown' ? 1 : -1;
+    if (turnGuide(direction) !== null) return;
+
+    if (captions.value.length > 0 || hasLeftStory.value) void turnCaption(direction);
+    else void (direction > 0 ? nextStep() : jumpTo(true));
   };
   addEventListener('keydown', onKey, true);
   return () => removeEventListener('keydown', onKey, true);
