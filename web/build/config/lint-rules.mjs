@@ -58,7 +58,7 @@ const ORDERED = {
         'history',
         'files',
       ],
-      ...['grader', 'compare', 'gallery', 'timeline', 'presenter'],
+      ...['grader', 'timeline', 'compare', 'gallery', 'presenter'],
     ],
     top: ['programs'],
   },

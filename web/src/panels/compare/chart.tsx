@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { figure, variantLabels } from '../../engine/jobs/compare';
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { curvesOf, nearest, pathOf, type Curves, type Point } from './curves';
-import { onStage, watch, type RunId } from './stage';
+import { onStage, watch, type RunId } from './stand-in';
 import type { Result } from './state';
 
 /** About the width of a label's character, in px. */

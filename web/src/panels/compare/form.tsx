@@ -6,7 +6,7 @@ import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { RaftSelect } from '../settings/raft-choice';
 import { useId } from '../../ui/use-id';
-import { switchRaft } from './stage';
+import { switchRaft } from './replace';
 import { changeOptions, choices, refusal, result } from './state';
 
 const SEEDS = [20, 200, 1000, 10_000];

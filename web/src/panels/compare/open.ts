@@ -13,8 +13,9 @@ import { closeAllPanels } from '../layout/open-panels';
 import { workbench, openWorkbench, closeWorkbench } from '../layout/workbench';
 import { fragmentNow } from './export';
 import { Panel } from './panel';
-import { isWatching, standIn, takeFromStage, VARIANT } from './stage';
-import { measure, request, result, start, stop } from './state';
+import { takeFromStage } from './stage';
+import { isWatching, standIn, VARIANT } from './stand-in';
+import { forgetComparison, request, start, startAnew, stop } from './state';
 
 /** A slider changes the run many times a second. In real ms. */
 const SETTLE_MS = 400;
@@ -33,10 +34,7 @@ export async function compareStage(): Promise<void> {
   await leaveActivity();
 
   // The options and results of another run would only confuse.
-  if (!isOpen.peek() && runsSeen.peek() !== runAtClose) {
-    request.value = result.value = null;
-    measure.value = undefined;
-  }
+  if (!isOpen.peek() && runsSeen.peek() !== runAtClose) forgetComparison();
 
   show();
   const shown = standIn.peek();
@@ -70,10 +68,7 @@ export async function openCompareLink(fragment: string, cancel: AbortSignal): Pr
 }
 
 function begin(shared: SharedComparison): void {
-  result.value = null;
-  measure.value = shared.measure;
-
-  void start({ scenario: shared.scenario, options: shared.options });
+  startAnew({ scenario: shared.scenario, options: shared.options }, shared.measure);
   show();
 }
 

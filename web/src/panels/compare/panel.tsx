@@ -13,20 +13,23 @@ import { closeWorkbench } from '../layout/workbench';
 import benchCss from '../page/workbench.css?inline';
 import { Chart } from './chart';
 import css from './compare.css?inline';
+import { addLeaderCrash, addLoad } from './edit';
 import { copyLink, saveCsv, savePicture } from './export';
 import { SizeFields, VaryFields } from './form';
+import { completeRun, keepValue } from './replace';
+import { obstacle, takeFromStage } from './stage';
+import { hasActed, isWatching, standIn } from './stand-in';
 import {
-  addLeaderCrash,
-  addLoad,
-  completeRun,
-  hasActed,
-  isWatching,
-  keepValue,
-  obstacle,
-  standIn,
-  takeFromStage,
-} from './stage';
-import { changeOptions, measure, refusal, request, result, stop, workers, type Result } from './state';
+  changeOptions,
+  chooseMeasure,
+  measure,
+  refusal,
+  request,
+  result,
+  stop,
+  workers,
+  type Result,
+} from './state';
 import { MediansTable, MetricTable } from './tables';
 import { Flagged, Warnings } from './warnings';
 
@@ -94,7 +97,7 @@ function Results({ result }: { result: Result }) {
             label="Measurement"
             value={metric.metric}
             options={shownMetrics(summary).map((one) => [one.metric, one.label])}
-            set={(chosen) => (measure.value = chosen)}
+            set={chooseMeasure}
           />
           {summary.is_safe && (
             <span class="passes">

@@ -5,6 +5,7 @@ import type { CompareRequest } from '../../engine/jobs/compare-calls';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparedRun, CompareOptions, VaryChoice } from '../../engine/pkg/raft_playground.js';
 import type { BadInput } from '../../engine/protocol/protocol';
+import { readOnly } from '../../state/read-only';
 import { Pool } from '../../workers/pool';
 import { reasonOf } from '../../workers/serve';
 
@@ -13,39 +14,73 @@ const MAX_WORKERS = 8;
 /** The least real ms between two updates of the chart. Each costs more as the runs add up, so they get rarer. */
 const UPDATE_MS = 300;
 
-export const request = signal<CompareRequest | null>(null);
-
-/** The metric that the reader has chosen. */
-export const measure = signal<string | undefined>(undefined);
-
-export const choices = signal<readonly VaryChoice[]>([]);
-
 export interface Result extends CompareResult {
   request: CompareRequest;
 }
 
-/** The last result stays until the next one's first runs arrive, so that the panel does not jump. */
-export const result = signal<Result | null>(null);
+const state = {
+  /** The scenario that is compared, and what varies. */
+  request: signal<CompareRequest | null>(null),
+  /** The metric that the reader has chosen. */
+  measure: signal<string | undefined>(undefined),
+  /** What can vary in that scenario. */
+  choices: signal<readonly VaryChoice[]>([]),
+  /** The last result stays until the next one's first runs arrive, so that the panel does not jump. */
+  result: signal<Result | null>(null),
+  /** Why the request was not run. */
+  refusal: signal<BadInput | null>(null),
+  /** Null unless a comparison runs. Closing the workers gives their memory back. */
+  workers: signal<Pool<CoreWorker> | null>(null),
+};
 
-export const refusal = signal<BadInput | null>(null);
+export const { request, measure, choices, result, refusal, workers } = readOnly(state);
 
-/** Null unless a comparison runs. Closing the workers gives their memory back. */
-export const workers = signal<Pool<CoreWorker> | null>(null);
+export function chooseMeasure(metric: string): void {
+  state.measure.value = metric;
+}
+
+export function forgetComparison(): void {
+  batch(() => {
+    state.request.value = null;
+    state.result.value = null;
+    state.measure.value = undefined;
+  });
+}
+
+/** Starts the comparison of a link or an experiment, which has nothing to do with the last result. */
+export function startAnew(wanted: CompareRequest, metric: string | undefined): void {
+  state.result.value = null;
+  state.measure.value = metric;
+  void start(wanted);
+}
 
 export function stop(): void {
   workers.peek()?.close();
 
   batch(() => {
-    workers.value = null;
-    if (result.peek()?.request !== request.peek()) result.value = null;
+    state.workers.value = null;
+    if (result.peek()?.request !== request.peek()) state.result.value = null;
   });
 }
 
 /** Set while another run becomes the compared one. The reader's next change waits for it, or else one of the two is lost. */
-export const replacement = signal<Promise<void> | null>(null);
+let replacement: Promise<void> | null = null;
+
+export async function replacementDone(): Promise<void> {
+  await replacement;
+}
+
+/** Does nothing while an earlier replacement is under way. `replace` must not fail. */
+export async function replaceOnce(replace: () => Promise<void>): Promise<void> {
+  if (replacement !== null) return;
+
+  replacement = replace();
+  await replacement;
+  replacement = null;
+}
 
 export async function changeOptions(changed: CompareOptions): Promise<void> {
-  if (replacement.peek() !== null) await replacement.peek();
+  if (replacement !== null) await replacement;
 
   const { scenario, options } = request.peek()!;
   return start({ scenario, options: { ...options, ...changed } });
@@ -55,9 +90,9 @@ export async function start(wanted: CompareRequest): Promise<void> {
   workers.peek()?.close();
   const pool = new Pool(() => new CoreWorker(), MAX_WORKERS);
   batch(() => {
-    workers.value = pool;
-    request.value = wanted;
-    refusal.value = null;
+    state.workers.value = pool;
+    state.request.value = wanted;
+    state.refusal.value = null;
   });
 
   // The calls of a closed pool fail, so a comparison that was replaced shows nothing more.
@@ -67,7 +102,7 @@ export async function start(wanted: CompareRequest): Promise<void> {
   }));
 
   if (workers.peek() !== pool) return;
-  refusal.value = why;
+  state.refusal.value = why;
   stop();
 }
 
@@ -76,7 +111,7 @@ async function run(pool: Pool<CoreWorker>, wanted: CompareRequest): Promise<BadI
     pool.run((worker) => worker.call('varyChoices', [wanted.scenario])),
     pool.run((worker) => worker.call('comparePlan', [wanted])),
   ]);
-  choices.value = 'answer' in offered ? offered.answer : [];
+  state.choices.value = 'answer' in offered ? offered.answer : [];
   if ('refused' in planned) return planned.refused;
 
   const plan = planned.answer;
@@ -92,7 +127,7 @@ async function run(pool: Pool<CoreWorker>, wanted: CompareRequest): Promise<BadI
     const summary = await worker.call('compareSummary', [wanted, runs]);
     if (runs.length <= shown) return;
     shown = runs.length;
-    result.value = { request: wanted, plan, summary, runs };
+    state.result.value = { request: wanted, plan, summary, runs };
   };
 
   await runSeeds(

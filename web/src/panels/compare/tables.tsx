@@ -3,8 +3,8 @@ import { figure, sampleNote, shownMetrics, statisticNames, variantLabels } from 
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { Icon } from '../../ui/icons';
 import { colorClass } from './chart';
-import { watch } from './stage';
-import { measure, type Result } from './state';
+import { watch } from './stand-in';
+import { chooseMeasure, type Result } from './state';
 
 export function MetricTable({ result, metric }: { result: Result; metric: MetricSummary }) {
   const { unit, label, variants } = metric;
@@ -58,7 +58,7 @@ export function MetricTable({ result, metric }: { result: Result; metric: Metric
 export function MediansTable({ result }: { result: Result }) {
   const { summary } = result;
   const showInChart = ({ metric }: MetricSummary): void => {
-    measure.value = metric;
+    chooseMeasure(metric);
     document.querySelector<HTMLElement>('.compare-metric select')?.focus();
   };
 

@@ -1,7 +1,9 @@
 /** What a reader must know before trusting the chart. The core decides that (`crate/src/compare/premise.rs`). */
 import { metricToShow } from '../../engine/jobs/compare';
 import type { ComparePlan, FlaggedRuns, PremiseKind } from '../../engine/pkg/raft_playground.js';
-import { addLeaderCrash, addLoad, switchRaft, watch } from './stage';
+import { addLeaderCrash, addLoad } from './edit';
+import { switchRaft } from './replace';
+import { watch } from './stand-in';
 import { changeOptions, measure, type Result } from './state';
 
 const REMEDIES: Partial<Record<PremiseKind, { label: string; apply: (plan: ComparePlan) => Promise<void> }>> =

@@ -1,7 +1,7 @@
 /** A card's thumbnail: a table of the logs, or a ring while they are all empty. */
 import { useMemo } from 'preact/hooks';
 import { Shapes } from '../../stage/draw/svg';
-import { ringThumbnail, TABLE_SIZE, tableThumbnail } from './thumbnail';
+import { ringThumbnail, TABLE_SIZE, tableThumbnail } from '../page/thumbnail';
 import { cutsAt, sceneAt, type KeyMoment } from './entries';
 
 export function Picture({ of }: { of: KeyMoment }) {

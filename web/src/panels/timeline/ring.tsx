@@ -4,7 +4,7 @@ import type { Glance } from '../../engine/protocol/protocol';
 import { Shapes } from '../../stage/draw/svg';
 import { sceneOf } from '../../stage/replicas/frame-scene';
 import { shownName } from '../../state/run/run';
-import { RING_SIZE, ringThumbnail } from '../gallery/thumbnail';
+import { RING_SIZE, ringThumbnail } from '../page/thumbnail';
 
 const nameOf = (row: number): string => shownName(replicaName(row), 4);
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import cards from '../../../../crate/scenarios/gallery/cards.json';
 import { Simulator } from '../../../src/engine/simulator';
 import { cutsAt, sceneAt } from '../../../src/panels/gallery/entries';
-import { ringThumbnail, tableThumbnail } from '../../../src/panels/gallery/thumbnail';
+import { ringThumbnail, tableThumbnail } from '../../../src/panels/page/thumbnail';
 import type { Drawing, Shape } from '../../../src/stage/draw/shapes';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';
 import { realCore } from '../real-core';
