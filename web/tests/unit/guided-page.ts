@@ -39,7 +39,7 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
   const { watchEntries } = await import('../../src/state/run/selection');
 
   watchEntries(undefined, 4);
-  narration.visibleLines.value = 1;
+  const hideSentence = narration.noteVisibleLine();
   const simulator = new Simulator(loadCore, () => 0);
   await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(simulator.answer(body)) });
   await loadInquiries(simulator);
@@ -74,7 +74,7 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
     return pictures.slice(first);
   }
 
-  return { run, narration, pictures, look, watch };
+  return { run, narration, pictures, look, watch, hideSentence };
 }
 
 /** The sentences in their order, each with its pictures. */

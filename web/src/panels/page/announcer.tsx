@@ -23,12 +23,12 @@ const announcement = signal({ number: 0, text: '' });
 const answerLine = signal({ number: 0, text: '', since: 0 });
 
 /** Whether the steps of guided pace are announced. They cover the important events. */
-export const announcesSteps = signal(false);
+let announcesSteps = false;
 
 /** Call this while the steps of guided pace are announced. Returns a function that announces the events again. */
 export function muteEvents(): () => void {
-  announcesSteps.value = true;
-  return () => void (announcesSteps.value = false);
+  announcesSteps = true;
+  return () => void (announcesSteps = false);
 }
 
 let lastEvent = -1;
@@ -129,7 +129,7 @@ function listenForEvents(shown: Frame): void {
   const { caption } = shown;
   if (!caption || caption.number === lastEvent) return;
   lastEvent = caption.number;
-  if (SPOKEN.has(caption.kind) && !announcesSteps.peek()) announceInTurn(eventText(caption), shown);
+  if (SPOKEN.has(caption.kind) && !announcesSteps) announceInTurn(eventText(caption), shown);
 }
 
 effect(() => {

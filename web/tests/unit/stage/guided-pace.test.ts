@@ -292,7 +292,7 @@ test.for(['at a fixed speed', 'under load', 'while the sentence is hidden'])(
     const page = await settled();
     if (when === 'at a fixed speed') page.run.playControls.choose(0.05);
     else if (when === 'under load') await page.run.act({ do: 'tune', workload: { rate: 20 } });
-    else page.narration.visibleLines.value = 0;
+    else page.hideSentence();
 
     await page.run.act(put(1));
     const start = page.look().frame.now;

@@ -145,7 +145,7 @@ test('a put whose leader crashes while its copies travel takes at most 20 s', as
 
 test('the introduction’s put takes at most 12 s, and no other entry’s seats interrupt it', async () => {
   const page = await guidedPage(newRun('Your first cluster', [22, 26]));
-  page.narration.ownSummary.value = (frame) => ({ what: beatOf(frame).rest });
+  page.narration.replaceSummary((frame) => ({ what: beatOf(frame).rest }));
   page.run.frame.subscribe((frame) => page.run.playControls.overrideSpeed(beatOf(frame!).speed));
   await page.watch(LONG, says(/something to store/));
 

@@ -12,7 +12,7 @@ import { randomAction } from '../random-action';
 vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 vi.mock('../../../src/panels/page/announcer', () => ({
   announce: vi.fn(),
-  announcesSteps: { value: false },
+  muteEvents: vi.fn(),
 }));
 
 const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));
