@@ -26,7 +26,8 @@ import { runOnScreen, whyNotShareable } from './on-screen';
 import { isOpeningRunUntouched, noteOpeningRun } from '../page/opening-run';
 import { openShared, showLikeLink } from './opening';
 import { runsInText, textOfRuns } from './own-runs';
-import { RunHistory, type Browser, type HistoryEntry, type Page } from './run-history';
+import type { Browser, HistoryEntry } from './entries';
+import { RunHistory, type Page } from './run-history';
 
 /** Min real ms between URL updates. Browsers limit the rate, and a playing run outdates the URL anyway. */
 const UPDATE_INTERVAL_MS = { playing: 2000, paused: 300 } as const;

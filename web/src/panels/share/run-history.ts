@@ -2,12 +2,13 @@
  * Knows which run is on the stage, and which entry of the browser's history leads back to each earlier one.
  * `address.ts` connects it to the browser.
  *
- * Each entry names a run, and holds a copy of it. An entry that the reader has left cannot be changed, so the runs that
- * she has left are also kept here, as she left them. No run of her own loses its last entry: the page never writes over
- * that entry, and adds it again when a new entry discards those after the current one.
+ * Each entry names a run, and holds a copy of it. An entry that the reader has left cannot be changed, so
+ * `left-runs.ts` also keeps the runs that she has left. `entries.ts` writes the entries.
  */
-import { signal } from '@preact/signals';
+import { signal, type ReadonlySignal } from '@preact/signals';
 import type { Request } from '../../engine/protocol/requests';
+import { Entries, type Browser, type HistoryEntry, type Place } from './entries';
+import { LeftRuns } from './left-runs';
 import type { SavedRun } from './saved-run';
 import {
   isLinkEnough,
@@ -18,27 +19,6 @@ import {
   type Loan,
   type Origin,
 } from './own-runs';
-
-/** The state of an entry. Version 2.0 wrote only the first three fields. */
-export interface HistoryEntry {
-  runId: number;
-  run: SavedRun | null;
-  origin: Origin;
-  /** Grows along the history. */
-  index?: number;
-  home?: number | null;
-  loan?: Loan | null;
-  /** The view that covers the stage, such as Learn. Going to such an entry changes only the view. */
-  view?: string | undefined;
-}
-
-export interface Browser {
-  /** The state is null for an entry that the browser has just made, as for an address that the user enters. */
-  current(): { fragment: string; state: Partial<HistoryEntry> | null };
-  write(how: 'push' | 'replace', state: HistoryEntry, fragment: string): void;
-  /** Keeps the runs that the reader has left through a reload. */
-  store(runs: readonly KeptRun[]): void;
-}
 
 /** What an address opens: a run, a lesson or an exercise, any other part of the page, or nothing. */
 export type AddressKind = 'link' | 'activity' | 'route' | 'none';
@@ -74,18 +54,6 @@ type State =
   /** The current entry's address opens a part of the page. */
   | { is: 'routing'; cancel: AbortController; isNewEntry: boolean };
 
-/** What an entry shows. */
-interface Place {
-  fragment: string;
-  kept: KeptRun;
-  view?: string | undefined;
-  /** Whether going there brings the run back. */
-  isHome: boolean;
-}
-
-/** Browsers keep no more entries than this. */
-const MAX_LEFT_RUNS = 50;
-
 const newRun = (origin: Origin = 'page'): KeptRun => ({
   id: Math.random(),
   run: null,
@@ -95,31 +63,27 @@ const newRun = (origin: Origin = 'page'): KeptRun => ({
   home: null,
 });
 
-const placeOf = (kept: KeptRun): Place => ({ fragment: kept.link, kept, isHome: true });
-
 export class RunHistory {
-  /** Set while the run on the stage stands in for another. */
-  readonly loan = signal<Loan | null>(null);
-
   readonly #browser: Browser;
   readonly #page: Page;
+  readonly #left: LeftRuns;
+  readonly #entries: Entries;
+  readonly #loan = signal<Loan | null>(null);
   #state: State = { is: 'restoring', cancel: new AbortController() };
   #stage = newRun();
-  /** By ID, in the order in which they were left. */
-  readonly #left: Map<number, KeptRun>;
   /** The run that the one on the stage has just replaced. One step back must lead to it. */
   #replaced: KeptRun | null = null;
-  /** The current entry. */
-  #here: { index: number; place: Place };
 
   constructor(browser: Browser, page: Page, left: readonly KeptRun[]) {
     this.#browser = browser;
     this.#page = page;
-    this.#left = new Map(left.map((kept) => [kept.id, kept]));
+    this.#left = new LeftRuns(left, (runs) => browser.store(runs));
+    this.#entries = new Entries(browser, () => ({ stage: this.#stage, left: this.#left.all }));
+  }
 
-    const { fragment, state } = browser.current();
-    const index = state?.index ?? Math.max(0, ...left.map(({ home }) => home ?? 0)) + 1;
-    this.#here = { index, place: { fragment, kept: this.#stage, view: state?.view, isHome: false } };
+  /** Set while the run on the stage stands in for another. */
+  get loan(): ReadonlySignal<Loan | null> {
+    return this.#loan;
   }
 
   get isShowing(): boolean {
@@ -140,12 +104,12 @@ export class RunHistory {
     const kind = this.#page.kindOf(fragment);
     const link = kind === 'link' ? fragment : coveredLink;
 
-    const left = this.#left.get(state?.runId ?? NaN);
+    const left = this.#left.find(state?.runId);
     const kept = left ?? this.#runOfEntry(state, link);
     const run = !left && isLinkEnough(kept) ? null : kept.run;
 
-    this.#here.place.kept = kept;
-    if (state === null) this.#write('replace', this.#here.place);
+    this.#entries.note({ kept });
+    if (state === null) this.#entries.rewrite(this.#entries.place);
 
     await this.#navigate(true, async (cancel) => {
       if (run || link) await this.#open(kept, { run, link }, { cancel, reason });
@@ -158,14 +122,14 @@ export class RunHistory {
   /** Call this when the browser may have gone to another entry. */
   async follow(): Promise<void> {
     const { fragment, state } = this.#browser.current();
-    if (this.#isHere()) {
+    if (this.#entries.isCurrent) {
       // Entering the same address again clears the entry's state.
-      if (state === null) this.#write('replace', this.#here.place);
+      if (state === null) this.#entries.rewrite(this.#entries.place);
       return;
     }
 
     const kind = this.#page.kindOf(fragment);
-    this.#keep(this.#stage);
+    this.#left.keep(this.#stage);
 
     if (state === null) {
       const kept = kind === 'link' ? { ...newRun(), link: fragment } : this.#stage;
@@ -175,26 +139,26 @@ export class RunHistory {
     }
 
     // "What if?" adds entries of its own, with a copy of the state.
-    const isCopy = state.index === this.#here.index;
+    const isCopy = state.index === this.#entries.index;
     // Only an earlier release wrote no index, so that entry is an older one.
-    const index = state.index ?? this.#here.index - 1;
-    this.#here = { index, place: { fragment, kept: this.#stage, view: state.view, isHome: false } };
+    const index = state.index ?? this.#entries.index - 1;
+    this.#entries.arrive(index, { fragment, kept: this.#stage, view: state.view, isHome: false });
 
     const link = kind === 'link' ? fragment : '';
-    const named = this.#left.get(state.runId ?? NaN) ?? this.#runOfEntry(state, link);
+    const named = this.#left.find(state.runId) ?? this.#runOfEntry(state, link);
     const hasOwnRun = state.view === undefined && named.run !== null && isOwnRun(named.run);
 
-    if (isCopy && kind === 'link') this.#here.place.kept = { ...newRun(), link };
+    if (isCopy && kind === 'link') this.#entries.note({ kept: { ...newRun(), link } });
     else if (kind === 'link' || kind === 'none' || (kind === 'route' && hasOwnRun))
-      this.#here.place.kept = named;
-    await this.#goTo(this.#here.place.kept, isCopy);
+      this.#entries.note({ kept: named });
+    await this.#goTo(this.#entries.place.kept, isCopy);
   }
 
   /** Follows a link within the page. Its entry shares the stage. */
   async visit(fragment: string, how: 'push' | 'replace'): Promise<void> {
     const place = { fragment, kept: this.#stage, isHome: false };
     if (how === 'push' || !this.isShowing) this.#add(place, 'push');
-    else this.#write('replace', place);
+    else this.#entries.rewrite(place);
 
     await this.#goTo(this.#stage, true);
   }
@@ -212,22 +176,23 @@ export class RunHistory {
       this.#enter({ is: 'showing' });
 
     const needsWayBack = needsEntry(old, origin);
-    const isLeft = needsWayBack || keptAs !== undefined || standIn !== undefined || this.#left.has(old.id);
-    if (isLeft) this.#keep(old);
+    const isLeft =
+      needsWayBack || keptAs !== undefined || standIn !== undefined || this.#left.find(old.id) !== undefined;
+    if (isLeft) this.#left.keep(old);
 
     // After Back or Forward, the old run has its entry elsewhere.
     const state = this.#state;
     if (needsWayBack && (state.is === 'showing' || (state.is === 'routing' && state.isNewEntry)))
       this.#replaced = old;
 
-    const next = this.#left.get(keptAs ?? NaN) ?? newRun(origin);
+    const next = this.#left.find(keptAs) ?? newRun(origin);
     if (!isLeft) Object.assign(next, { id: old.id, home: old.home });
 
     if (standIn) next.loan = { standIn, original: old.loan?.original ?? { ...old } };
     else if (origin === 'settings') next.loan = old.loan;
 
     this.#stage = next;
-    this.loan.value = next.loan;
+    this.#loan.value = next.loan;
   }
 
   /** The run for which the one on the stage stands in, as the reader last left it. */
@@ -236,7 +201,7 @@ export class RunHistory {
     if (!original) return null;
 
     // If she never touched it, another run may have its ID by now.
-    const latest = this.#left.get(original.id);
+    const latest = this.#left.find(original.id);
     if (latest && latest.run?.text === original.run?.text) return latest;
     return { ...original, home: null, ...(latest && { id: Math.random() }) };
   }
@@ -251,7 +216,7 @@ export class RunHistory {
 
   /** Makes the run on the stage the original. The earlier one keeps its entry. */
   endLoan(): void {
-    this.loan.value = this.#stage.loan = null;
+    this.#loan.value = this.#stage.loan = null;
     this.show();
   }
 
@@ -266,13 +231,13 @@ export class RunHistory {
     if (this.#state.is !== 'restoring') stage.link = latest.link;
 
     if (this.isShowing) this.show();
-    else this.#keep(stage);
+    else this.#left.keep(stage);
   }
 
   /** Brings the history up to date. Call this when something covers the run, or no longer does. */
   show(): void {
     // The browser may have gone to another entry, and not have said so yet.
-    if (!this.isShowing || !this.#isHere()) return;
+    if (!this.isShowing || !this.#entries.isCurrent) return;
 
     const cover = this.#page.cover();
     const place: Place = {
@@ -281,24 +246,23 @@ export class RunHistory {
       view: cover?.view,
       isHome: cover?.view === undefined && !cover?.isActivity,
     };
-    const wasLeft = this.#left.delete(this.#stage.id);
     const replaced = place.view === undefined ? this.#takeReplaced(cover?.isActivity === true) : null;
 
-    const isNewEntry = replaced !== null || this.#needsNewEntry(place);
+    const isNewEntry = replaced !== null || this.#entries.needsNewEntry(place);
     if (isNewEntry) this.#add(place, 'push', replaced);
-    else this.#write('replace', place);
+    else this.#entries.rewrite(place);
 
-    if (wasLeft) this.#store();
+    this.#left.forget(this.#stage.id);
   }
 
-  #isHere(): boolean {
-    const { fragment, state } = this.#browser.current();
-    const { index, place } = this.#here;
-    return fragment === place.fragment && (state?.index ?? index) === index;
+  #add(place: Place, first: 'push' | 'replace', replaced: KeptRun | null = null): void {
+    this.#entries.add(place, first, replaced);
+    // Their first entries may have changed.
+    this.#left.save();
   }
 
   #runOfEntry(state: Partial<HistoryEntry> | null, link: string): KeptRun {
-    const { index } = this.#here;
+    const { index } = this.#entries;
     const { runId = Math.random(), run = null, origin = 'page', loan = null, home = null } = state ?? {};
 
     // An entry further on may have been discarded since.
@@ -313,7 +277,7 @@ export class RunHistory {
 
   /** Opens the current entry, which names this run. */
   async #goTo(kept: KeptRun, isNewEntry: boolean): Promise<void> {
-    const kind = this.#page.kindOf(this.#here.place.fragment);
+    const kind = this.#page.kindOf(this.#entries.place.fragment);
     const isRoute = kind === 'route' || kind === 'activity';
     const isStaying = kept === this.#stage && (isNewEntry || this.isShowing);
     if (!isNewEntry) this.#replaced = null;
@@ -331,7 +295,7 @@ export class RunHistory {
       if (isRoute && (isOnStage || kept.run === null)) return;
 
       // An entry with neither a copy nor a link stands for the opening run, or for a playback.
-      const link = kind === 'link' ? this.#here.place.fragment : '';
+      const link = kind === 'link' ? this.#entries.place.fragment : '';
       const isSameAsStage = !kept.run && !link && !hadActivity && this.#stage.link === '';
 
       await this.#page.uncover(isNewEntry);
@@ -343,7 +307,7 @@ export class RunHistory {
 
   /** Restores the current entry's run with `restore`, and then opens the part of the page that its address names. */
   async #navigate(isNewEntry: boolean, restore: (cancel: AbortSignal) => Promise<void>): Promise<void> {
-    const { fragment } = this.#here.place;
+    const { fragment } = this.#entries.place;
     const kind = this.#page.kindOf(fragment);
     let cancel = new AbortController();
     this.#enter({ is: 'restoring', cancel });
@@ -357,7 +321,7 @@ export class RunHistory {
       await this.#page.openRoute(fragment, cancel.signal);
 
       // The view that the address has opened needs no further entry.
-      if (!cancel.signal.aborted) this.#here.place.view = this.#page.cover()?.view;
+      if (!cancel.signal.aborted) this.#entries.note({ view: this.#page.cover()?.view });
     } finally {
       if (!cancel.signal.aborted) {
         this.#state = { is: 'showing' };
@@ -371,23 +335,8 @@ export class RunHistory {
     if (how.cancel.aborted) return;
 
     // `replace` looks for it there.
-    this.#left.set(kept.id, kept);
+    this.#left.expect(kept);
     await this.#page.openRun({ id: kept.id, run: from.run, link: from.link }, how);
-  }
-
-  #keep(kept: KeptRun): void {
-    this.#left.delete(kept.id);
-    this.#left.set(kept.id, kept);
-    this.#store();
-  }
-
-  #store(): void {
-    const runs = [...this.#left.values()];
-    const spare = runs.filter((kept) => !needsEntry(kept));
-    const excess = Math.max(runs.length - MAX_LEFT_RUNS, 0);
-
-    for (const { id } of new Set([...spare, ...runs].slice(0, excess))) this.#left.delete(id);
-    this.#browser.store([...this.#left.values()].filter(({ run }) => run !== null));
   }
 
   /** From a lesson, an exercise or a student's run, Back leads to the list that it was chosen from, and then to the run. */
@@ -395,55 +344,7 @@ export class RunHistory {
     const replaced = this.#replaced;
     this.#replaced = null;
 
-    const isChosenFromList = isActivity || this.#here.place.view === 'teach';
+    const isChosenFromList = isActivity || this.#entries.place.view === 'teach';
     return isChosenFromList || replaced?.id === this.#stage.id ? null : replaced;
-  }
-
-  #needsNewEntry({ view, isHome }: Place): boolean {
-    const { index, place } = this.#here;
-    if (view !== place.view) return true;
-    if (!isHome && this.#stage.home === index && needsEntry(this.#stage)) return true;
-
-    const isAtRisk = ({ home }: KeptRun): boolean => home === index || (home === null && view === undefined);
-    return [...this.#left.values()].some((kept) => needsEntry(kept) && isAtRisk(kept));
-  }
-
-  /**
-   * Adds an entry after the current one, which discards all later ones. The reader's runs among those get new entries
-   * first. With `replace`, the browser has made the new entry already.
-   */
-  #add(place: Place, first: 'push' | 'replace', replaced: KeptRun | null = null): void {
-    const here = this.#here;
-    const others = [...this.#left.values()].filter(({ id }) => id !== place.kept.id && id !== replaced?.id);
-    for (const kept of [this.#stage, ...this.#left.values()]) {
-      if (kept.home !== null && kept.home > here.index) kept.home = null;
-    }
-
-    const previous = replaced ? placeOf(replaced) : here.place;
-    const isPreviousHere = here.place.view === undefined && here.place.kept.id === replaced?.id;
-    if (isPreviousHere) this.#write('replace', previous);
-
-    const places = others.filter((kept) => kept.home === null && needsEntry(kept)).map(placeOf);
-    if (places.length > 0 || (replaced && !isPreviousHere)) places.push(previous);
-
-    for (const [nth, next] of [...places, place].entries()) {
-      this.#here = { index: this.#here.index + 1, place: next };
-      this.#write(nth === 0 ? first : 'push', next);
-    }
-    this.#store();
-  }
-
-  #write(how: 'push' | 'replace', place: Place): void {
-    const { index } = this.#here;
-    const { kept, view, isHome, fragment } = place;
-
-    for (const other of [this.#stage, ...this.#left.values()]) {
-      if (other.home === index) other.home = null;
-    }
-    if (isHome) kept.home = Math.min(kept.home ?? index, index);
-
-    const { id: runId, run, origin, home, loan } = kept;
-    this.#browser.write(how, { runId, run, origin, index, home, loan, view }, fragment);
-    this.#here = { index, place };
   }
 }

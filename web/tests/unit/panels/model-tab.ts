@@ -2,7 +2,8 @@
 import type { Request } from '../../../src/engine/protocol/requests';
 import type { SavedRun } from '../../../src/panels/share/saved-run';
 import { runsInText, textOfRuns } from '../../../src/panels/share/own-runs';
-import { RunHistory, type HistoryEntry, type Page } from '../../../src/panels/share/run-history';
+import type { HistoryEntry } from '../../../src/panels/share/entries';
+import { RunHistory, type Page } from '../../../src/panels/share/run-history';
 
 const START = { now: 0, processed: 0 };
 

@@ -1,7 +1,7 @@
 /** Every run that the reader made can be reached again, as she left it. */
 import { expect, test } from 'vitest';
 import type { SavedRun } from '../../../src/panels/share/saved-run';
-import type { HistoryEntry } from '../../../src/panels/share/run-history';
+import type { HistoryEntry } from '../../../src/panels/share/entries';
 import { randomBelow, sampleSize, seeds } from '../random';
 import { linkOf, ModelTab, runCalled } from './model-tab';
 

@@ -1,0 +1,134 @@
+/**
+ * Writes the entries of the browser's history. No run of the reader's own loses its last entry: the page never writes
+ * over that entry, and adds it again when a new entry discards those after the current one.
+ */
+import { needsEntry, type KeptRun, type Loan, type Origin } from './own-runs';
+import type { SavedRun } from './saved-run';
+
+/** The state of an entry. Version 2.0 wrote only the first three fields. */
+export interface HistoryEntry {
+  runId: number;
+  run: SavedRun | null;
+  origin: Origin;
+  /** Grows along the history. */
+  index?: number;
+  home?: number | null;
+  loan?: Loan | null;
+  /** The view that covers the stage, such as Learn. Going to such an entry changes only the view. */
+  view?: string | undefined;
+}
+
+export interface Browser {
+  /** The state is null for an entry that the browser has just made, as for an address that the user enters. */
+  current(): { fragment: string; state: Partial<HistoryEntry> | null };
+  write(how: 'push' | 'replace', state: HistoryEntry, fragment: string): void;
+  /** Keeps the runs that the reader has left through a reload. */
+  store(runs: readonly KeptRun[]): void;
+}
+
+/** What an entry shows. */
+export interface Place {
+  fragment: string;
+  kept: KeptRun;
+  view?: string | undefined;
+  /** Whether going there brings the run back. */
+  isHome: boolean;
+}
+
+const placeOf = (kept: KeptRun): Place => ({ fragment: kept.link, kept, isHome: true });
+
+export class Entries {
+  readonly #browser: Browser;
+  /** The run on the stage, and those that the reader has left. */
+  readonly #runs: () => { stage: KeptRun; left: KeptRun[] };
+  #here: { index: number; place: Place };
+
+  constructor(browser: Browser, runs: () => { stage: KeptRun; left: KeptRun[] }) {
+    this.#browser = browser;
+    this.#runs = runs;
+
+    const { stage, left } = runs();
+    const { fragment, state } = browser.current();
+    const index = state?.index ?? Math.max(0, ...left.map(({ home }) => home ?? 0)) + 1;
+    this.#here = { index, place: { fragment, kept: stage, view: state?.view, isHome: false } };
+  }
+
+  /** The index of the current entry. */
+  get index(): number {
+    return this.#here.index;
+  }
+
+  /** What the current entry shows. */
+  get place(): Readonly<Place> {
+    return this.#here.place;
+  }
+
+  /** False if the browser has gone to another entry since. */
+  get isCurrent(): boolean {
+    const { fragment, state } = this.#browser.current();
+    return fragment === this.place.fragment && (state?.index ?? this.index) === this.index;
+  }
+
+  /** The browser has gone to an entry that exists. */
+  arrive(index: number, place: Place): void {
+    this.#here = { index, place };
+  }
+
+  /** Notes what the current entry has turned out to show, without writing it. */
+  note(shown: Partial<Place>): void {
+    this.#here.place = { ...this.place, ...shown };
+  }
+
+  /** Whether writing the place into the current entry would cost a way back. */
+  needsNewEntry({ view, isHome }: Place): boolean {
+    const { stage, left } = this.#runs();
+    if (view !== this.place.view) return true;
+    if (!isHome && stage.home === this.index && needsEntry(stage)) return true;
+
+    const isAtRisk = ({ home }: KeptRun): boolean =>
+      home === this.index || (home === null && view === undefined);
+    return left.some((kept) => kept.id !== stage.id && needsEntry(kept) && isAtRisk(kept));
+  }
+
+  /**
+   * Adds an entry after the current one, which discards all later ones. The reader's runs among those get new entries
+   * first. With `replace`, the browser has made the new entry already. One step back then leads to `replaced`.
+   */
+  add(place: Place, first: 'push' | 'replace', replaced: KeptRun | null = null): void {
+    const { stage, left } = this.#runs();
+    for (const kept of [stage, ...left]) {
+      if (kept.home !== null && kept.home > this.index) kept.home = null;
+    }
+
+    const previous = replaced ? placeOf(replaced) : this.place;
+    const isPreviousHere = this.place.view === undefined && this.place.kept.id === replaced?.id;
+    if (isPreviousHere) this.rewrite(previous);
+
+    const others = left.filter(({ id }) => id !== place.kept.id && id !== replaced?.id);
+    const places = others.filter((kept) => kept.home === null && needsEntry(kept)).map(placeOf);
+    if (places.length > 0 || (replaced && !isPreviousHere)) places.push(previous);
+
+    for (const [nth, next] of [...places, place].entries()) {
+      this.#write(nth === 0 ? first : 'push', this.index + 1, next);
+    }
+  }
+
+  /** Writes into the current entry. */
+  rewrite(place: Place): void {
+    this.#write('replace', this.index, place);
+  }
+
+  #write(how: 'push' | 'replace', index: number, place: Place): void {
+    const { kept, view, isHome, fragment } = place;
+    const { stage, left } = this.#runs();
+
+    for (const other of [stage, ...left]) {
+      if (other.home === index) other.home = null;
+    }
+    if (isHome) kept.home = Math.min(kept.home ?? index, index);
+
+    const { id: runId, run, origin, home, loan } = kept;
+    this.#browser.write(how, { runId, run, origin, index, home, loan, view }, fragment);
+    this.#here = { index, place };
+  }
+}
