@@ -142,6 +142,7 @@ export async function syncAddress(known: Routes, restore?: () => Promise<void>):
   // Two entries with different runs may have the same fragment, and then only `popstate` fires.
   for (const event of ['popstate', 'hashchange']) addEventListener(event, () => void runHistory.follow());
   if (!embedded) document.body.addEventListener('click', followLink);
+  followInput();
 
   watchReplacements(async (request) => {
     // Even a lesson's run is given back.
@@ -157,6 +158,24 @@ export async function syncAddress(known: Routes, restore?: () => Promise<void>):
   await runHistory.start(isOpenedAnew() ? 'new' : 'reload', coveredRun ?? '', restore);
   // The address may name nothing that this page has.
   if (runHistory.isShowing) endLoadingPlace();
+}
+
+/** Browsers count neither Esc nor a modifier as input. With Alt or Meta, the key may be their own Back or Forward. */
+const isInput = ({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean =>
+  !altKey && !ctrlKey && !metaKey && !/^(Escape$|Shift$|Browser)/.test(key);
+
+function followInput(): void {
+  // Before the page's own handlers, which may open something that needs an entry.
+  const first = { capture: true };
+  for (const event of ['click', 'drop', 'paste'])
+    addEventListener(event, () => runHistory.noteInput(), first);
+  addEventListener(
+    'keydown',
+    (event) => {
+      if (isInput(event)) runHistory.noteInput();
+    },
+    first,
+  );
 }
 
 function followChanges(): void {

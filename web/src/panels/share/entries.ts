@@ -1,6 +1,9 @@
 /**
  * Writes the entries of the browser's history. No run of the reader's own loses its last entry: the page never writes
  * over that entry, and adds it again when a new entry discards those after the current one.
+ *
+ * Nothing is pushed after Back, Forward or a reload, until the next click or key. Otherwise Chromium's Back button skips
+ * all of the page's entries (`docs/history_manipulation_intervention.md` in Chromium).
  */
 import { needsEntry, type KeptRun, type Loan, type Origin } from './own-runs';
 import type { SavedRun } from './saved-run';
@@ -37,11 +40,14 @@ export interface Place {
 
 const placeOf = (kept: KeptRun): Place => ({ fragment: kept.link, kept, isHome: true });
 
+const lacksEntry = (kept: KeptRun): boolean => kept.home === null && needsEntry(kept);
+
 export class Entries {
   readonly #browser: Browser;
   /** The run on the stage, and those that the reader has left. */
   readonly #runs: () => { stage: KeptRun; left: KeptRun[] };
   #here: { index: number; place: Place };
+  #mayPush = false;
 
   constructor(browser: Browser, runs: () => { stage: KeptRun; left: KeptRun[] }) {
     this.#browser = browser;
@@ -69,8 +75,21 @@ export class Entries {
     return fragment === this.place.fragment && (state?.index ?? this.index) === this.index;
   }
 
-  /** The browser has gone to an entry that exists. */
+  get mayPush(): boolean {
+    return this.#mayPush;
+  }
+
+  get hasRunWithoutEntry(): boolean {
+    return this.#runs().left.some(lacksEntry);
+  }
+
+  allowPushes(): void {
+    this.#mayPush = true;
+  }
+
+  /** Back or Forward has led to an entry that exists. */
   arrive(index: number, place: Place): void {
+    this.#mayPush = false;
     this.#here = { index, place };
   }
 
@@ -100,13 +119,22 @@ export class Entries {
       if (kept.home !== null && kept.home > this.index) kept.home = null;
     }
 
+    if (first === 'replace' && !this.#mayPush) {
+      this.#write('replace', this.index + 1, place);
+      return;
+    }
+
     const previous = replaced ? placeOf(replaced) : this.place;
     const isPreviousHere = this.place.view === undefined && this.place.kept.id === replaced?.id;
     if (isPreviousHere) this.rewrite(previous);
 
     const others = left.filter(({ id }) => id !== place.kept.id && id !== replaced?.id);
-    const places = others.filter((kept) => kept.home === null && needsEntry(kept)).map(placeOf);
-    if (places.length > 0 || (replaced && !isPreviousHere)) places.push(previous);
+    const places = others.filter(lacksEntry).map(placeOf);
+
+    // If only the other runs need entries, the reader stays where she is, and one entry for that is enough.
+    const isStaying = place.isHome && previous.kept.id === place.kept.id && previous.view === undefined;
+    const needsPrevious = places.length > 0 || (replaced !== null && !isPreviousHere);
+    if (needsPrevious && !isStaying) places.push(previous);
 
     for (const [nth, next] of [...places, place].entries()) {
       this.#write(nth === 0 ? first : 'push', this.index + 1, next);

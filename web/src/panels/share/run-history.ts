@@ -109,6 +109,7 @@ export class RunHistory {
     const run = !left && isLinkEnough(kept) ? null : kept.run;
 
     this.#entries.note({ kept });
+    if (reason === 'new') this.#entries.allowPushes();
     if (state === null) this.#entries.rewrite(this.#entries.place);
 
     await this.#navigate(true, async (cancel) => {
@@ -134,6 +135,11 @@ export class RunHistory {
     if (state === null) {
       const kept = kind === 'link' ? { ...newRun(), link: fragment } : this.#stage;
       this.#add({ fragment, kept, isHome: kind === 'link' }, 'replace');
+
+      // The entries that wait for a click must again end with the run that she has left here.
+      const isWaiting = !this.#entries.mayPush && this.#entries.hasRunWithoutEntry;
+      if (kind === 'link' && isWaiting && needsEntry(this.#stage)) this.#replaced = this.#stage;
+
       await this.#goTo(kept, true);
       return;
     }
@@ -152,6 +158,14 @@ export class RunHistory {
     else if (kind === 'link' || kind === 'none' || (kind === 'route' && hasOwnRun))
       this.#entries.note({ kept: named });
     await this.#goTo(this.#entries.place.kept, isCopy);
+  }
+
+  /** Call this at each click or key. The entries that had to wait for one are added now. */
+  noteInput(): void {
+    if (this.#entries.mayPush) return;
+
+    this.#entries.allowPushes();
+    this.show();
   }
 
   /** Follows a link within the page. Its entry shares the stage. */
@@ -246,9 +260,16 @@ export class RunHistory {
       view: cover?.view,
       isHome: cover?.view === undefined && !cover?.isActivity,
     };
-    const replaced = place.view === undefined ? this.#takeReplaced(cover?.isActivity === true) : null;
+    const replaced = place.view === undefined ? this.#wayBack(cover?.isActivity === true) : null;
 
     const isNewEntry = replaced !== null || this.#entries.needsNewEntry(place);
+    if (isNewEntry && !this.#entries.mayPush) {
+      // Until `noteInput`, no entry has the latest copy, and a reload needs one.
+      this.#left.keep(this.#stage);
+      return;
+    }
+
+    if (place.view === undefined) this.#replaced = null;
     if (isNewEntry) this.#add(place, 'push', replaced);
     else this.#entries.rewrite(place);
 
@@ -340,10 +361,8 @@ export class RunHistory {
   }
 
   /** From a lesson, an exercise or a student's run, Back leads to the list that it was chosen from, and then to the run. */
-  #takeReplaced(isActivity: boolean): KeptRun | null {
+  #wayBack(isActivity: boolean): KeptRun | null {
     const replaced = this.#replaced;
-    this.#replaced = null;
-
     const isChosenFromList = isActivity || this.#entries.place.view === 'teach';
     return isChosenFromList || replaced?.id === this.#stage.id ? null : replaced;
   }

@@ -42,6 +42,10 @@ export class ModelTab {
   work: Work[] = [];
   stored: string | null = null;
 
+  /** The pushes since a Back, a Forward or a reload, but before the next click. Chromium's Back then skips the page. */
+  unaskedPushes = 0;
+
+  #hasClicked = true;
   #coveredLink = '';
   #turn: Promise<unknown> = Promise.resolve();
   #opened = 0;
@@ -53,6 +57,7 @@ export class ModelTab {
 
   load(reason: 'new' | 'reload'): void {
     this.work = [];
+    this.#hasClicked = reason === 'new';
     this.#turn = Promise.resolve();
     this.stage = this.#freePlay();
     this.view = null;
@@ -62,6 +67,7 @@ export class ModelTab {
       current: () => structuredClone(this.entries[this.position]!),
       store: (runs: Parameters<typeof textOfRuns>[0]) => (this.stored = textOfRuns(runs)),
       write: (how: string, state: HistoryEntry, fragment: string) => {
+        if (how === 'push' && !this.#hasClicked) this.unaskedPushes += 1;
         if (how === 'push') this.entries.length = ++this.position;
         this.entries[this.position] = structuredClone({ fragment, state });
         this.#coveredLink = /^#\D/.test(fragment) ? this.history.link : '';
@@ -71,8 +77,14 @@ export class ModelTab {
     void this.history.start(reason, this.#coveredLink);
   }
 
+  click(): void {
+    this.#hasClicked = true;
+    this.history.noteInput();
+  }
+
   go(by: number): void {
     if (!this.entries[this.position + by]) return;
+    if (by !== 0) this.#hasClicked = false;
     this.position += by;
     void this.history.follow();
   }

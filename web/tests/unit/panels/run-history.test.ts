@@ -25,6 +25,7 @@ class Reader {
     const { stage } = this.tab;
     if (!stage) return;
 
+    this.tab.click();
     change(stage, stage.branches.all[stage.branches.current]!);
     this.made.set(stage.title, structuredClone(stage));
     void this.tab.history.record();
@@ -50,12 +51,14 @@ class Reader {
   };
 
   drops = (kind = 'file'): void => {
+    this.tab.click();
     const run = runCalled(`${kind} ${++this.#count}`);
     void this.tab.open(run, { from: 'run.json' }).then(() => this.made.set(run.title, run));
     this.closesView();
   };
 
   closesView = (): void => {
+    this.tab.click();
     this.tab.view = null;
     this.tab.history.show();
   };
@@ -65,6 +68,7 @@ class Reader {
     const lender = this.tab.stage?.title;
     if (lender === undefined) return;
 
+    this.tab.click();
     const run = runCalled(`worst ${++this.#count}`);
     this.#lenders.set(run.title, this.#lenders.get(lender) ?? lender);
     this.tab.hasCompare = true;
@@ -76,6 +80,7 @@ class Reader {
     const lender = this.#lenders.get(this.tab.stage?.title ?? '');
     if (lender === undefined) return;
 
+    this.tab.click();
     void this.tab.history.giveBack();
     await this.tab.finishAll();
     expect(this.tab.stage?.title).toBe(lender);
@@ -85,6 +90,11 @@ class Reader {
   reloads = async (): Promise<void> => {
     await this.tab.finishAll('save');
     this.tab.load('reload');
+  };
+
+  followsLink = (address: string): void => {
+    this.tab.click();
+    void this.tab.history.visit(address, 'push');
   };
 
   entersLink = (): void => this.tab.enter(linkOf(runCalled(`shared ${++this.#count}`)));
@@ -130,7 +140,7 @@ test.each([...FAILED, ...seeds(sampleSize(500, 100))])(
       ...[she.drops, she.drops, () => she.drops('long file'), she.entersLink],
       ...[she.watchesWorstRun, she.returnsToOriginal, she.closesView, she.reloads],
       ...[-1, -1, -1, -2, 1, 1].map((by) => () => tab.go(by)),
-      () => void tab.history.visit(address(), 'push'),
+      () => she.followsLink(address()),
       () => tab.enter(address()),
     ];
 
@@ -143,6 +153,7 @@ test.each([...FAILED, ...seeds(sampleSize(500, 100))])(
 
     const seen = await she.walks();
     expect([...she.made.keys()].filter((title) => !seen.has(title))).toEqual([]);
+    expect(tab.unaskedPushes).toBe(0);
   },
 );
 
@@ -182,6 +193,32 @@ test('after Back and a dropped file, one step back leads to the run that the fil
   await she.tab.finishAll();
   expect(she.tab.stage).toEqual(replaced);
 });
+
+test.for(['#scenario', linkOf(runCalled('shared'))])(
+  'after Back, entering %s pushes nothing until the next click, and Back returns to her run',
+  async (address) => {
+    for (const clicksFirst of [false, true]) {
+      const she = await withFourRuns();
+      const { tab } = she;
+      tab.go(-1);
+      await tab.finishAll();
+      const own = tab.stage;
+
+      tab.enter(address);
+      await tab.finishAll();
+      expect(tab.stage).not.toEqual(own);
+      if (clicksFirst) tab.click();
+
+      tab.go(-1);
+      await tab.finishAll();
+      expect(tab.stage).toEqual(own);
+      expect(tab.unaskedPushes).toBe(0);
+
+      // The entered address has discarded the fourth run's entry, and a click adds it again.
+      expect([...(await she.walks())]).toEqual(expect.arrayContaining([...she.made.keys()]));
+    }
+  },
+);
 
 test('the entries of version 2.0 still open', async () => {
   const { tab, made } = await withFourRuns();
