@@ -1,23 +1,41 @@
 import { expect } from 'vitest';
+import type { Person } from '../person';
 import { test } from './page';
 
 /** A leader crash with 3 and 5 replicas, over 5 seeds. Links of this version must open forever. */
 const LINK =
   '#compare.1.eJwtjssKwjAQRf_lrrMoSkECbv0JR2RIphpMk5KkhRLy79Lo9hzuoyIbCZxchEYlFFe8EDThxs7HTRJBESTY55wJ-jQMgyKwKS6GA9wrgctPXrqzsecnXn3p4Y8LtiOTOL87KpxeUjr0wvZYaY8Ghbj0YuiKLGIz9KiwcdqhkWTxznC-ntWIpjAL5zUJNKb_V7QvxM1ERw';
 
+const panelOf = (she: Person) => she.page.getByRole('complementary', { name: 'Compare' });
+
+/** Opens the worst run with 3 replicas in place of her own with 5. Returns the figure on its button. */
+async function watchesWorstRun(she: Person): Promise<string> {
+  await expect.poll(() => panelOf(she).innerText()).toContain('Finished 10 runs');
+
+  const worst = panelOf(she)
+    .getByRole('button', { name: /Watch the worst run/ })
+    .first();
+  const [figure] = /[\d,.]+ ms/.exec(await worst.innerText())!;
+  await worst.click();
+  await expect.poll(() => she.replicas()).toHaveLength(3);
+  return figure;
+}
+
 test('a link opens its comparison, and the worst run opens on the stage', async ({ visit }) => {
   const she = await visit({ at: LINK });
   const panel = she.page.getByRole('complementary', { name: 'Compare' });
-  await expect.poll(() => panel.innerText()).toContain('Finished 10 runs');
-
-  await panel
-    .getByRole('button', { name: /Watch the worst run/ })
-    .first()
-    .click();
-  await expect.poll(() => she.replicas()).toHaveLength(3);
+  await watchesWorstRun(she);
   await expect.poll(() => panel.innerText()).toContain('The stage shows a repeated run');
 
   await panel.getByRole('button', { name: 'Back to the original' }).click();
+  await expect.poll(() => she.replicas()).toHaveLength(5);
+});
+
+test('closing Compare gives her own run back', async ({ visit }) => {
+  const she = await visit({ at: LINK });
+  await watchesWorstRun(she);
+
+  await panelOf(she).getByRole('button', { name: 'Close Compare' }).click();
   await expect.poll(() => she.replicas()).toHaveLength(5);
 });
 

@@ -4,25 +4,24 @@ import { readCompareLink, type SharedComparison } from '../../share/compare-link
 import { exportRun } from '../../state/run/export-run';
 import { leaveActivity } from '../../state/learner/learning';
 import { notifyError } from '../../state/browser/notices';
-import { changes, runsSeen } from '../../state/run/run';
+import { changes } from '../../state/run/run';
 import type { Experiment } from '../../state/run/scenario-list';
 import { openText } from '../../state/run/open-text';
 import { room } from '../../state/browser/screen-size';
 import { hasTask } from '../../state/places/activity-card';
 import { closeAllPanels } from '../layout/open-panels';
 import { workbench, openWorkbench, closeWorkbench } from '../layout/workbench';
+import { isAnotherRunSinceClose, noteClosed } from './close';
 import { fragmentNow } from './export';
 import { Panel } from './panel';
 import { takeFromStage } from './stage';
 import { isWatching, standIn, VARIANT } from './stand-in';
-import { forgetComparison, request, start, startAnew, stop } from './state';
+import { forgetComparison, request, start, startAnew } from './state';
 
 /** A slider changes the run many times a second. In real ms. */
 const SETTLE_MS = 400;
 
 const isOpen = computed(() => workbench.value?.Panel === Panel);
-
-let runAtClose = 0;
 
 function show(): void {
   // A smaller page has room for one panel only.
@@ -34,7 +33,7 @@ export async function compareStage(): Promise<void> {
   await leaveActivity();
 
   // The options and results of another run would only confuse.
-  if (!isOpen.peek() && runsSeen.peek() !== runAtClose) forgetComparison();
+  if (!isOpen.peek() && isAnotherRunSinceClose()) forgetComparison();
 
   show();
   const shown = standIn.peek();
@@ -73,10 +72,7 @@ function begin(shared: SharedComparison): void {
 }
 
 isOpen.subscribe((open) => {
-  if (open) return;
-
-  stop();
-  runAtClose = runsSeen.peek();
+  if (!open) noteClosed();
 });
 
 hasTask.subscribe((has) => {

@@ -8,17 +8,16 @@ import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { Select } from '../../ui/select';
-import { runHistory } from '../share/address';
-import { closeWorkbench } from '../layout/workbench';
 import benchCss from '../page/workbench.css?inline';
 import { Chart } from './chart';
+import { leaveCompare } from './close';
 import css from './compare.css?inline';
 import { addLeaderCrash, addLoad } from './edit';
 import { copyLink, saveCsv, savePicture } from './export';
 import { SizeFields, VaryFields } from './form';
 import { completeRun, keepValue } from './replace';
 import { obstacle, takeFromStage } from './stage';
-import { hasActed, isWatching, standIn } from './stand-in';
+import { hasActed, isWatching, returnToOriginal, standIn } from './stand-in';
 import {
   changeOptions,
   chooseMeasure,
@@ -41,7 +40,7 @@ const SHOWN_ACTIONS = 3;
 const EXPERIMENTS = scenarios.filter(({ compare, unlisted }) => compare !== undefined && !unlisted);
 
 function close(): void {
-  closeWorkbench();
+  void leaveCompare();
   document.getElementById('stage')?.focus();
 }
 
@@ -245,7 +244,7 @@ function Footer() {
               Compare this run
             </button>
           )}
-          <button class="go" onClick={() => void runHistory.giveBack()}>
+          <button class="go" onClick={() => void returnToOriginal()}>
             Back to the original
           </button>
         </p>

@@ -10,7 +10,7 @@ import { actions, changes, play, scenarioText } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../../state/run/open-text';
 import { runHistory } from '../share/address';
-import { request, type Result } from './state';
+import { replacementDone, request, type Result } from './state';
 
 /** A run opens this long before its outage, in µs. */
 const LEAD_IN = 20_000;
@@ -78,4 +78,13 @@ export async function watch(
   } finally {
     worker.close();
   }
+}
+
+/** Puts the reader's own run back on the stage, also if its stand-in is still on the way there. */
+export async function returnToOriginal(): Promise<void> {
+  replaying?.close();
+  replaying = undefined;
+
+  await replacementDone();
+  await runHistory.giveBack();
 }

@@ -222,6 +222,7 @@ export class RunHistory {
 
   /** Puts the original back on the stage. */
   async giveBack(): Promise<void> {
+    await this.#page.idle();
     const original = this.original();
     if (original === null) return;
 
