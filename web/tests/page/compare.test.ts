@@ -39,6 +39,20 @@ test('closing Compare gives her own run back', async ({ visit }) => {
   await expect.poll(() => she.replicas()).toHaveLength(5);
 });
 
+test('while she watches a repeated run, only the comparison gets the load', async ({ visit }) => {
+  const she = await visit({ at: LINK });
+  const panel = panelOf(she);
+  await watchesWorstRun(she);
+
+  await panel.getByRole('button', { name: 'Add load' }).click();
+  await expect.poll(() => panel.innerText()).toContain('Get latency');
+  await expect.poll(() => she.replicas()).toHaveLength(3);
+
+  await panel.getByRole('button', { name: 'Back to the original' }).click();
+  await expect.poll(() => she.replicas()).toHaveLength(5);
+  await expect.poll(() => panel.innerText()).toContain('no load.');
+});
+
 test('the comparison follows its form and the run on the stage', async ({ visit }) => {
   const she = await visit({ at: LINK });
   const panel = she.page.getByRole('complementary', { name: 'Compare' });

@@ -54,7 +54,7 @@ export type StandIn =
   /** Her run with another Raft or another value, which is compared from now on. */
   | { is: 'variant' }
   /** One of the runs that repeat the scenario `compared`. */
-  | { is: 'repeat'; of: 'original' | 'variant'; compared: string };
+  | { is: 'repeat'; compared: string };
 
 export type Request =
   /**

@@ -6,17 +6,15 @@ import { prefersStill } from '../../state/browser/motion';
 import { play, scenarioText, type At } from '../../state/run/run';
 import { openText } from '../../state/run/open-text';
 import { restoreRun, saveRun, withScenario, type SavedRun } from '../share/saved-run';
-import { runHistory } from '../share/address';
 import { takeFromStage } from './stage';
-import { comparedRun, isWatching, VARIANT } from './stand-in';
-import { replacementDone, request } from './state';
+import { isWatching, standIn, VARIANT } from './stand-in';
+import { replacementDone, request, start } from './state';
 
 export interface ScenarioFile {
   clients: number;
   end_ms?: number;
   workload: object;
-  raft?: { window?: number };
-  actions?: { at_ms: number; raft?: { window?: number } }[];
+  actions?: { at_ms: number }[];
 }
 
 interface Edit {
@@ -26,22 +24,33 @@ interface Edit {
   added?: Stamped;
 }
 
-/** The compared run. A CS 3700 test has a format of its own, so its export stands in for it. */
+/** A CS 3700 test has a format of its own, so its export stands in for it. */
 async function editableRun(at: At): Promise<SavedRun | null> {
-  const original = comparedRun() === 'original' ? runHistory.original()?.run : null;
-  if (original && !isTestFile(original.text)) return original;
-
-  const needsExport = isWatching.peek() || isTestFile(scenarioText.peek() ?? '');
+  const needsExport = isTestFile(scenarioText.peek() ?? '');
   if (needsExport && (await openText(request.peek()!.scenario, null, { ...at, to: 0 }))) return null;
   return saveRun();
 }
 
-/** Changes the compared run, and compares that. The reader's actions stay on their branches. */
-async function editCompared(edit: (compared: ScenarioFile) => Edit): Promise<void> {
+async function editCompared(editOf: (compared: ScenarioFile) => Edit): Promise<void> {
   await replacementDone();
 
-  const { fields, added } = edit(JSON.parse(request.peek()!.scenario) as ScenarioFile);
-  const at = comparedRun() === 'variant' ? { standIn: VARIANT } : {};
+  const compared = JSON.parse(request.peek()!.scenario) as ScenarioFile;
+  if (isWatching.peek()) await editComparison(compared, editOf(compared));
+  else await editStage(editOf(compared));
+}
+
+/** The compared run is not on the stage, so it must not change behind the reader's back. */
+function editComparison(compared: ScenarioFile, { fields, added }: Edit): Promise<void> {
+  const actions = [...(compared.actions ?? [])];
+  if (added) actions.push({ at_ms: added.at / 1000, ...added.action });
+
+  const scenario = JSON.stringify({ ...compared, ...fields, actions });
+  return start({ ...request.peek()!, scenario });
+}
+
+/** Changes the run on the stage, and compares that. The reader's actions stay on their branches. */
+async function editStage({ fields, added }: Edit): Promise<void> {
+  const at = standIn.peek() === null ? {} : { standIn: VARIANT };
   const run = await editableRun(at);
   if (run === null) return;
 

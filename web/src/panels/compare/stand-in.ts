@@ -45,13 +45,6 @@ export const onStage = computed((): RunId | null => {
 
 let replaying: CoreWorker | undefined;
 
-/** Whether the comparison is of the reader's own run, or of a variant of it. */
-export function comparedRun(): 'original' | 'variant' {
-  const shown = standIn.peek();
-  if (shown === null) return 'original';
-  return shown.is === 'repeat' ? shown.of : 'variant';
-}
-
 export async function watch(
   { request: of }: Result,
   { variant, seed }: RunId,
@@ -62,7 +55,7 @@ export async function watch(
 
   try {
     const { text, end, moment } = await worker.call('comparedScenario', [of, variant, seed, metric]);
-    const repeat: StandIn = { is: 'repeat', of: comparedRun(), compared: of.scenario };
+    const repeat: StandIn = { is: 'repeat', compared: of.scenario };
 
     opened.value = null;
     if (await openText(text, null, { to: 0, standIn: repeat })) return;

@@ -210,7 +210,7 @@ export class RunHistory {
   }
 
   /** The run for which the one on the stage stands in, as the reader last left it. */
-  original(): KeptRun | null {
+  #original(): KeptRun | null {
     const original = this.#stage.loan?.original;
     if (!original) return null;
 
@@ -223,7 +223,7 @@ export class RunHistory {
   /** Puts the original back on the stage. */
   async giveBack(): Promise<void> {
     await this.#page.idle();
-    const original = this.original();
+    const original = this.#original();
     if (original === null) return;
 
     await this.#open(original, original, { cancel: new AbortController().signal, reason: 'return' });

@@ -5,7 +5,7 @@ import type { HistoryEntry } from '../../../src/panels/share/entries';
 import { randomBelow, sampleSize, seeds } from '../random';
 import { linkOf, ModelTab, runCalled } from './model-tab';
 
-const REPEAT = { is: 'repeat', of: 'original', compared: '' } as const;
+const REPEAT = { is: 'repeat', compared: '' } as const;
 
 /** The model: each run that she has touched, by its title. */
 class Reader {
