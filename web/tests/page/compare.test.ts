@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { compareFragment } from '../../src/share/compare-link';
 import type { Person } from '../person';
 import { test } from './page';
 
@@ -51,6 +52,23 @@ test('while she watches a repeated run, only the comparison gets the load', asyn
   await panel.getByRole('button', { name: 'Back to the original' }).click();
   await expect.poll(() => she.replicas()).toHaveLength(5);
   await expect.poll(() => panel.innerText()).toContain('no load.');
+});
+
+test.for([
+  ['no requests', []],
+  [
+    'a single put',
+    [{ at_ms: 600, do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' }],
+  ],
+] as const)('with %s, the worst run shows its failover', async ([, requests], { visit }) => {
+  const crash = { at_ms: 1000, do: 'fault', kind: 'crash', target: 'leader' };
+  const scenario = JSON.stringify({ title: 'No load', end_ms: 2500, actions: [...requests, crash] });
+  const options = { seeds: 5, vary: 'replicas=3,5' };
+  const she = await visit({ at: await compareFragment({ scenario, options, measure: 'failover' }) });
+  const figure = await watchesWorstRun(she);
+
+  const chart = she.page.getByRole('region', { name: 'What clients see' });
+  await expect.poll(() => chart.innerText()).toMatch(new RegExp(`Longest failover\\s*${figure}`));
 });
 
 test('the comparison follows its form and the run on the stage', async ({ visit }) => {

@@ -53,9 +53,11 @@ export function mainFigures(measured: Measurement): Figure[] {
   if (puts.sent > 0) figures.push(['Median put', latencyText(puts.after_start.median_ms, puts)]);
   if (gets.sent > 0) figures.push(['Median get', latencyText(gets.after_start.median_ms, gets)]);
 
-  if (puts.sent + gets.sent === 0) {
-    if (measured.failovers.length > 0) figures.push(['Longest failover', longestFailover(measured)]);
-  } else {
+  // Without steady load, a failover may fall between two requests, and cause no outage.
+  if (!measured.has_load && measured.failovers.length > 0)
+    figures.push(['Longest failover', longestFailover(measured)]);
+
+  if (puts.sent + gets.sent > 0) {
     const [longest] = longestOutages(measured, 1);
     const outage = longest ? millis(outageLength(longest)) + (longest.over ? '' : ' so far') : 'none';
     const overdue = puts.unanswered - puts.in_flight + gets.unanswered - gets.in_flight;

@@ -10,6 +10,7 @@ import { actions, changes, play, scenarioText } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../../state/run/open-text';
 import { runHistory } from '../share/address';
+import { unfoldChart } from '../timeline/chart/fold';
 import { replacementDone, request, type Result } from './state';
 
 /** A run opens this long before its outage, in µs. */
@@ -60,6 +61,9 @@ export async function watch(
     opened.value = null;
     if (await openText(text, null, { to: 0, standIn: repeat })) return;
     opened.value = { of, variant, seed, changes: changes.peek() };
+
+    // The chart has the figure that she has clicked. Only load opens it by itself.
+    unfoldChart();
 
     // The timeline shows only as much as the run has reached.
     await goTo(end);

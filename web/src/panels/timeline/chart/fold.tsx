@@ -34,12 +34,17 @@ export function toggleChart(): void {
   isOpen.value = opens;
 }
 
+const hasRoom = (): boolean => innerHeight >= (hasBottomPanel.value ? MIN_HEIGHT_WITH_PANEL : MIN_HEIGHT);
+
+/** Shows the run's figures, unless the chart would squeeze the stage. */
+export function unfoldChart(): void {
+  if (hasRoom()) isOpen.value = true;
+}
+
 export function FoldedChart() {
   // Turning the load off leaves the chart open, so that its figures can still be read.
   useSignalEffect(() => {
-    const hasRoom = innerHeight >= (hasBottomPanel.value ? MIN_HEIGHT_WITH_PANEL : MIN_HEIGHT);
-
-    if (!hasRoom) isOpen.value = false;
+    if (!hasRoom()) isOpen.value = false;
     else if (hasLoad.value) isOpen.value = true;
   });
 
