@@ -145,6 +145,11 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) appends the entries/, (name) => repairOf(name)?.appended],
     [/^(S\d) repairs/, (name) => leads(name) && frame.mechanisms?.repairs?.length],
     [/(S\d) sends it a snapshot/, (name) => flies(KIND.INSTALL_SNAPSHOT, FLIGHT.FROM, name)],
+    [/^(S\d) has installed the snapshot/, (name) => read(name, REPLICA.FIRST) > 1],
+    [
+      /^(S\d) .*has caught up/,
+      (name) => names.some((one) => leads(one) && read(one, REPLICA.COMMIT) <= read(name, REPLICA.LAST)),
+    ],
     [/^(S\d) leads term (\d+)/, (name, term) => leads(name) && read(name, REPLICA.TERM) === Number(term)],
     [/(S\d) thinks it still leads/, isReplaced],
     [/There is no leader/, () => names.filter(leads).every(isReplaced)],

@@ -1,7 +1,7 @@
 /** The steps in which a leader makes a follower's log match its own (§5.3, §7). */
 
 import type { Repair } from '../../engine/protocol/mechanisms';
-import { firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/protocol/packed';
+import { commitIndexOf, firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/protocol/packed';
 import { KIND } from '../../engine/protocol/protocol';
 import { entriesText, factsOf, namerOf } from '../labels/facts';
 import { hasLayer } from '../labels/layers';
@@ -138,4 +138,40 @@ export function snapshotSteps({ frame, messages, options }: NarrationInput): Nar
         story: { kind: 'snapshot', id },
       };
     });
+}
+
+/** How catching up through a snapshot ends. Each step lasts while the follower's reply travels to the leader. */
+export function installedSteps({ frame, messages, options }: NarrationInput): NarrationStep[] {
+  const leader = workingLeader(frame);
+  const isAccepted = ({ from, to, note }: Message): boolean =>
+    to === leader && note === 1 && reaches(frame, leader, from);
+
+  return messages.filter(isAccepted).flatMap((reply) => {
+    const { kind, from, index } = reply;
+    if (kind !== KIND.SNAPSHOT_ANSWER && kind !== KIND.APPEND_ANSWER) return [];
+
+    // The leader learns nothing from a heartbeat's reply, or from a second copy.
+    const matchIndex = frame.progress[2 * from + 1]!;
+    if (index <= matchIndex) return [];
+
+    const follower = namerOf(options)(from);
+    const snapshotEnd = firstIndexOf(frame, from) - 1;
+    const hasCaughtUp = index >= commitIndexOf(frame, leader);
+
+    const story = { kind: 'snapshot', id: `snapshot ${leader} ${from} ${snapshotEnd + 1}` };
+    const common = { ...travelOf([reply]), isOneWay: true, question: null, story };
+
+    if (kind === KIND.SNAPSHOT_ANSWER) {
+      const what = `${follower} has installed the snapshot${hasCaughtUp ? ', and has caught up' : ''}.`;
+      return index === snapshotEnd ? { ...common, id: `${story.id} installed`, what } : [];
+    }
+
+    // A follower's own compaction leaves the same log, but then the entry's commit is the latest event.
+    const isLatestEvent =
+      frame.caption?.kind === 'replication' && frame.caption.subject === replicaName(from);
+    const followsSnapshot = snapshotEnd > 0 && matchIndex === snapshotEnd && isLatestEvent;
+    if (!followsSnapshot || !hasCaughtUp) return [];
+
+    return { ...common, id: `${story.id} caught up`, what: `${follower} has caught up.` };
+  });
 }

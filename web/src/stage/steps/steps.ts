@@ -6,7 +6,7 @@ import { listed } from '../../engine/words/words';
 import { namerOf, type FactOptions } from '../labels/facts';
 import { eventSentence } from './sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
-import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
+import { catchUpSteps, installedSteps, repairSteps, snapshotSteps } from './repairs';
 import { commitSteps, copySteps } from './replication';
 import { failureSteps, requestSteps } from './requests';
 import { messagesOf, type NarrationStep } from './step';
@@ -14,7 +14,7 @@ import { messagesOf, type NarrationStep } from './step';
 /** Of two steps at the same time, the one from the earlier source is told first. */
 const SOURCES = [
   ...[stepDownSteps, winSteps, splitSteps, commitSteps, failureSteps, refusalSteps, repairSteps],
-  ...[candidateSteps, snapshotSteps, catchUpSteps, requestSteps, copySteps],
+  ...[candidateSteps, snapshotSteps, installedSteps, catchUpSteps, requestSteps, copySteps],
 ];
 
 /** With more messages in flight, nobody can follow one story. */

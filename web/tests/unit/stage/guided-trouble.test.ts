@@ -11,6 +11,7 @@ import { stepsAt } from '../../../src/stage/steps/steps';
 import { FREE_PLAY, newRun } from '../../../src/state/run/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
 import { randomBelow, sampleSize, seeds } from '../random';
+import { isTrueOfFrame } from '../sentence-claims';
 
 // There is no document to style here.
 vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
@@ -295,6 +296,31 @@ test('a restart and catching up each get a step', async () => {
     'S1 restarts as a follower. It has kept its log, but must learn again what is committed.',
   );
   expect(texts).toContain('S1 catches up. S3 sends it the entries that it missed.');
+});
+
+test.for<[string, Action[], string[]]>([
+  ['with nothing after it', [], ['S1 has installed the snapshot, and has caught up.']],
+  [
+    'and a later entry',
+    [{ ...PUT, value: '2' }],
+    [
+      'S1 has installed the snapshot.',
+      'S1 catches up. S3 sends it the entries that it missed.',
+      'S1 has caught up.',
+    ],
+  ],
+])('catching up through a snapshot %s is told to its end', async ([, later, ending]) => {
+  const page = await after([...each('crash', 'S1'), PUT]);
+  await page.watch(25_000);
+  await page.run.act({ do: 'compact', replica: 'S3' });
+  for (const action of later) await page.run.act(action);
+  await page.watch(15_000);
+  await page.run.act({ do: 'restart', replica: 'S1' });
+
+  await page.watch(LONG, says(/sends it a snapshot/));
+  const pictures = await page.watch(LONG, says(/leads term/));
+  expect(textsOf(pictures).slice(1, -1)).toEqual(ending);
+  expect(pictures.filter((picture) => !isTrueOfFrame(picture))).toEqual([]);
 });
 
 test('Get reads the key that was written last, and the sentence gives the value', async () => {
