@@ -103,3 +103,21 @@ test('clients send requests while the workload is on, and stop when it is off', 
 async function requests(she: { fact(name: string): { innerText(): Promise<string> } }): Promise<number> {
   return parseInt((await she.fact('requests').innerText()).replaceAll(',', ''), 10);
 }
+
+test('a put is sent even if Esc follows before the field has taken it', async ({ visit }) => {
+  const she = await visit();
+  await she.setSpeed('1');
+  await she.opens(ORDERLY);
+  await she.seesLeader();
+
+  // Nothing renders between these keys, as on a visit that is still loading the field.
+  await she.page.evaluate(
+    (keys) => {
+      for (const key of keys)
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    },
+    ['p', ...'put x 7'.split(''), 'Enter', 'g', 'Escape'],
+  );
+  await she.seesAnswer(/put x=7 .*\bok\b/);
+  await expect.poll(() => she.request.inputValue()).toBe('');
+});

@@ -1,4 +1,5 @@
 /** Decides whether a key press is a shortcut, or belongs to a field, a control or a dialog. */
+import { importOrNotify } from '../../state/browser/parts';
 import { redo, undo } from '../../state/run/moment';
 import { singleKeys } from '../../state/run/preferences';
 import { typeAhead } from '../../panels/layout/request-field';
@@ -61,6 +62,10 @@ function onKey(e: KeyboardEvent): void {
 const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;
 
+function sendWithoutField(lines: string[]): void {
+  void importOrNotify(() => import('../../panels/client/send-line')).then((part) => part?.sendLines(lines));
+}
+
 /** Whether the key is typed into a field: the one with the focus, or one that is still loading. */
 function goesToField(e: KeyboardEvent): boolean {
   if (isIn(e, FIELDS) && e.key !== 'F6') {
@@ -72,7 +77,7 @@ function goesToField(e: KeyboardEvent): boolean {
   }
 
   const isText = e.key.length === 1 || e.key === 'Enter';
-  const isTypedAhead = typeAhead(e.key) || (isText && isFindLoading());
+  const isTypedAhead = typeAhead(e.key, sendWithoutField) || (isText && isFindLoading());
   // Space and Enter would press the button that has the focus.
   if (isTypedAhead) e.preventDefault();
   return isTypedAhead;

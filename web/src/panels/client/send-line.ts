@@ -1,7 +1,7 @@
 /** Sends a typed line, if the run has its client and its replica. */
 import { clientName, clientNames, replicaNames } from '../../engine/protocol/packed';
 import { isTestFile } from '../../files/test-file';
-import type { Remedy } from '../../state/browser/notices';
+import { notify, type Remedy } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
@@ -53,6 +53,15 @@ export async function sendLine(line: string): Promise<Request | Refusal> {
   }
 
   return (await sendRequest(request)) ? request : {};
+}
+
+/** Sends lines that no field shows, in their order. A notice says why one is refused. */
+export async function sendLines(lines: readonly string[]): Promise<void> {
+  for (const line of lines) {
+    const result = await sendLine(line);
+    if (!('do' in result) && result.text)
+      notify(`“${line}” was not sent. ${result.text}`, 'bad', result.remedy);
+  }
 }
 
 async function join(client: string): Promise<Refusal | undefined> {

@@ -31,13 +31,22 @@ export function noteFieldReady(): void {
   state.asked.value = null;
 }
 
-/** Keeps a key for the request field while that is still loading. Returns whether it did. */
-export function typeAhead(key: string): boolean {
+/**
+ * Keeps a key for the request field while that is still loading. Returns whether it did. After Esc, the field may never
+ * appear, so `send` gets the lines that Enter has finished.
+ */
+export function typeAhead(key: string, send: (lines: string[]) => void): boolean {
   const typed = asked.peek()?.typed;
   if (typed === undefined) return false;
 
-  if (key === 'Escape') state.asked.value = null;
-  else if (key === 'Backspace') state.asked.value = { typed: typed.slice(0, -1) };
+  if (key === 'Escape') {
+    state.asked.value = null;
+    const finished = typed
+      .split('\n')
+      .slice(0, -1)
+      .filter((line) => line.trim() !== '');
+    if (finished.length > 0) send(finished);
+  } else if (key === 'Backspace') state.asked.value = { typed: typed.slice(0, -1) };
   else if (key === 'Enter') state.asked.value = { typed: `${typed}\n` };
   else if (key.length === 1) state.asked.value = { typed: typed + key };
   else return false;
