@@ -2,7 +2,7 @@
  * Adds a replica or a client in mid-run, by replaying the run as if it had been waiting all along. Until then, it takes
  * no room on the stage.
  */
-import { leaderRow, replicaName } from '../../engine/protocol/packed';
+import { leaderRow, replicaName, rowsOf } from '../../engine/protocol/packed';
 import { changeMembers, type MemberRequest } from '../../state/controls/members';
 import { inquire } from '../../state/inquiries/inquire';
 import { goTo } from '../../state/run/moment';
@@ -56,6 +56,7 @@ export async function addSpare(): Promise<boolean> {
   if (!(await replayWith(text))) return false;
 
   await reconnect(run.replicas, cuts);
+  await joinLeadersSide(run.replicas);
   return true;
 }
 
@@ -112,4 +113,37 @@ async function reconnect(spare: number, cutsWithoutSpare: Uint32Array): Promise<
   // Healing only some links of a cut-off region would open a way around the cut.
   const hasIsolatedRegion = settings.peek()?.layout?.regions.some(({ isolated }) => isolated);
   if (links.length > 0 && !hasIsolatedRegion) await act({ do: 'heal', links });
+}
+
+/** No earlier partition names the spare, so it would be a bridge between the sides. A recorded action cuts those links. */
+async function joinLeadersSide(spare: number): Promise<void> {
+  const now = frame.peek()!;
+  const leader = leaderRow(now);
+  // An isolated leader is cut off from the spare too, which then waits with the others for the next leader.
+  if (leader < 0 || isCut(now, leader, spare)) return;
+
+  const others = rowsOf(now).filter((row) => row !== spare);
+  const hearLeader = connectedTo(leader, others, (known, row) => !isCut(now, known, row));
+  const reachLeader = connectedTo(leader, others, (known, row) => !isCut(now, row, known));
+
+  const links: [string, string][] = [];
+  for (const row of others) {
+    if (!hearLeader.has(row) && !isCut(now, spare, row)) links.push(linkNames([spare, row]));
+    if (!reachLeader.has(row) && !isCut(now, row, spare)) links.push(linkNames([row, spare]));
+  }
+  if (links.length > 0) await act({ do: 'cut', links });
+}
+
+/** The rows to which some path of links leads from `first`, including that one. */
+function connectedTo(
+  first: number,
+  rows: readonly number[],
+  isLinked: (known: number, row: number) => boolean,
+): Set<number> {
+  const connected = new Set([first]);
+  // The loop also visits the rows that it adds.
+  for (const known of connected) {
+    for (const row of rows) if (isLinked(known, row)) connected.add(row);
+  }
+  return connected;
 }

@@ -12,7 +12,7 @@ const { run, moment, notices } = page;
 const { addReplica } = await import('../../../../src/panels/members/add-member');
 const { changeMembers, currentPartOf, hasReadyLeader, wantedPartOf } =
   await import('../../../../src/state/controls/members');
-const { take } = await import('../../../../src/state/controls/offers');
+const { isCut, take } = await import('../../../../src/state/controls/offers');
 
 const frame = () => run.frame.value!;
 const parts = (of = currentPartOf): MemberRole[] => rowsOf(frame()).map((row) => of(frame(), row));
@@ -173,4 +173,34 @@ test('a change without a leader leaves the pending one alone', async () => {
 
   await wait(3000);
   expect(parts()).toEqual(Array(6).fill('voter'));
+});
+
+test.for([
+  ['a majority', 3],
+  ['a minority', 2],
+] as const)('during a partition, a new replica joins the leader’s side, which is %s', async ([, size]) => {
+  await openCluster();
+  const rows = [leaderRow(frame()), ...rowsOf(frame()).filter((row) => row !== leaderRow(frame()))];
+  const groups = [rows.slice(0, size), rows.slice(size)].map((side) => side.map(replicaName));
+  await run.act({ do: 'partition', groups });
+
+  expect(await addReplica({})).toBeNull();
+  const cutsOfNew = rows.map((row) => [isCut(frame(), 5, row), isCut(frame(), row, 5)]);
+  expect(cutsOfNew).toEqual(rows.map((_, nth) => [nth >= size, nth >= size]));
+  expect(run.actions.value.map(({ action }) => action.do)).toEqual(['partition', 'cut', 'add']);
+});
+
+test('one cut link is no partition, so a new replica reaches everyone', async () => {
+  await openCluster();
+  const other = leader() === 'S1' ? 'S2' : 'S1';
+  await run.act({
+    do: 'cut',
+    links: [
+      [leader(), other],
+      [other, leader()],
+    ],
+  });
+
+  expect(await addReplica({})).toBeNull();
+  expect(run.actions.value.map(({ action }) => action.do)).toEqual(['cut', 'add']);
 });
