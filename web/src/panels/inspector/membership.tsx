@@ -1,7 +1,7 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
 import { isLeader, replicaNames, rowOf } from '../../engine/protocol/packed';
-import { currentPartOf, wantedPartOf, type MemberRole } from '../../state/controls/members';
+import { currentPartOf, wantedPartOf, type MemberRole } from '../../state/controls/member-goal';
 import type { Member } from '../../state/controls/roles';
 import { showDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';

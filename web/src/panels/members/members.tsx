@@ -2,14 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { replicaName, replicaNames } from '../../engine/protocol/packed';
 import { isTestFile } from '../../files/test-file';
-import {
-  changeMembers,
-  currentPartOf,
-  wantedPartOf,
-  type Edit,
-  type MemberRequest,
-  type MemberRole,
-} from '../../state/controls/members';
+import { currentPartOf, wantedPartOf, type Edit, type MemberRole } from '../../state/controls/member-goal';
+import { changeMembers, type MemberRequest } from '../../state/controls/members';
 import { majority } from '../../state/controls/roles';
 import { rulesOff } from '../../state/controls/rules-off';
 import { hidesRules, playback, scenarioText, settings } from '../../state/run/run';

@@ -1,66 +1,27 @@
 /**
- * The members that the user has asked for. Every control changes them here.
+ * Every control changes the members here.
  *
  * A leader works on one change, and forgets it when it accepts another. So while a change is pending, the next one names
- * all members, with the parts that the user has not touched.
+ * all members, with the parts that the user has not touched. A leader refuses every change until its last configuration
+ * is committed, so the next one waits on the page for that, and only then becomes an action.
  */
-import {
-  fieldOf,
-  isDeposed,
-  isMemberChange,
-  leaderRow,
-  membershipOf,
-  replicaName,
-  rowOf,
-  rowsOf,
-} from '../../engine/protocol/packed';
-import { NOTE, REPLICA, type Action, type Frame, type Stamped } from '../../engine/protocol/protocol';
+import { isFrozen, isLeader, leaderRow, replicaName, rowOf, rowsOf } from '../../engine/protocol/packed';
+import type { Action, Frame } from '../../engine/protocol/protocol';
 import { guard } from '../run/limits';
+import { act, actions, actionsShown, frame, lastMove, playback } from '../run/run';
+import { forgetChange, isHeadingFor, lastAsked, notifyFailure, report, watchChange } from './member-failures';
 import {
-  act,
-  actions,
-  actionsShown,
-  ask,
-  frame,
-  isReopening,
-  lastMove,
-  notifyAboutRun,
-  playback,
-  runsSeen,
-} from '../run/run';
-import { memberOf, type Member } from './roles';
+  addToWaitingEdit,
+  currentPartOf,
+  endWaiting,
+  goalPartOf,
+  hasReadyLeader,
+  waitingEdit,
+  wantedPartOf,
+  type Edit,
+  type MemberRole,
+} from './member-goal';
 import { rulesOff } from './rules-off';
-
-export type MemberRole = 'voter' | 'learner' | 'none';
-
-/** The new parts of some replicas, by name. */
-export type Edit = Record<string, MemberRole>;
-
-/** A replica's part once a joint configuration has ended. */
-const PARTS: Record<Member, MemberRole> = {
-  voter: 'voter',
-  both: 'voter',
-  learner: 'learner',
-  old: 'none',
-  outside: 'none',
-};
-
-export const currentPartOf = (now: Frame, row: number): MemberRole => PARTS[memberOf(membershipOf(now, row))];
-
-/** A replica's part once the pending change has finished. */
-export function wantedPartOf(now: Frame, row: number): MemberRole {
-  if (!now.memberGoal) return currentPartOf(now, row);
-
-  const { voters, learners } = now.memberGoal;
-  if ((voters >>> row) & 1) return 'voter';
-  return (learners >>> row) & 1 ? 'learner' : 'none';
-}
-
-/** The replicas that have this part after the edit. */
-function namesWith(part: MemberRole, now: Frame, edit: Edit = {}): string[] {
-  const rows = rowsOf(now).filter((row) => (edit[replicaName(row)] ?? wantedPartOf(now, row)) === part);
-  return rows.map(replicaName);
-}
 
 function editOf(action: Action): Edit {
   if (action.do === 'add') return { [action.replica]: action.as === 'learner' ? 'learner' : 'voter' };
@@ -85,13 +46,15 @@ export interface MemberRequest {
 
 let lastRequest: Promise<unknown> = Promise.resolve();
 
-/** Returns why the change was refused, if it was. If it fails later, a notice says so. */
-export function changeMembers(request: MemberRequest): Promise<string | null> {
-  // Each request builds on the one before it.
-  const answer = lastRequest.then(actionsShown).then(() => send(request));
+/** Each request builds on the one before it. */
+function inTurn<Answer>(request: () => Promise<Answer>): Promise<Answer> {
+  const answer = lastRequest.then(actionsShown).then(request);
   lastRequest = answer.catch(() => null);
   return answer;
 }
+
+/** Returns why the change was refused, if it was. If it fails later, a notice says so. */
+export const changeMembers = (request: MemberRequest): Promise<string | null> => inTurn(() => send(request));
 
 async function send({ action, edit: chosen, ask: whom }: MemberRequest): Promise<string | null> {
   const now = frame.peek()!;
@@ -101,25 +64,39 @@ async function send({ action, edit: chosen, ask: whom }: MemberRequest): Promise
   const obstacle = isApart ? null : obstacleTo(now, whom);
   if (obstacle) return obstacle;
 
-  const isPending = rowsOf(now).some((row) => wantedPartOf(now, row) !== currentPartOf(now, row));
-  const goal = { voters: namesWith('voter', now, edit), learners: namesWith('learner', now, edit) };
+  // In the past, only an action can begin the new branch.
+  if (now.memberGoal?.isLeaderBusy && !isApart && !whom && now.now === now.end) {
+    addToWaitingEdit(now, edit);
+    return null;
+  }
+
+  const parts = rowsOf(now).map((row) => edit[replicaName(row)] ?? wantedPartOf(now, row));
+  const isWaiting = waitingEdit(now) !== undefined;
+  const isPending = isWaiting || rowsOf(now).some((row) => goalPartOf(now, row) !== currentPartOf(now, row));
   const isEnough = action !== undefined && !chosen && (!isPending || isApart);
-  const change = { ...(isEnough ? action : { do: 'configure', ...goal }), ...(whom && { ask: whom }) };
+  const change = { ...(isEnough ? action : configurationOf(parts)), ...(whom && { ask: whom }) };
 
   const earlier = lastAsked(now);
-  const why = await act(change as Action);
+  const why = await act(change);
   if (why) return why.message;
 
-  const { after } = lastMove.peek()!;
-  const key = keyOf(actions.peek().at(-1)!);
-  if (after.memberGoal?.refusal) {
-    asked.delete(key);
-    return `${after.memberGoal.refusal}.`;
+  const { memberGoal } = lastMove.peek()!.after;
+  const taken = actions.peek().at(-1)!;
+  if (memberGoal?.refusal) {
+    forgetChange(taken);
+    return `${memberGoal.refusal}.`;
   }
 
   if (earlier && !isHeadingFor(earlier, now)) report(earlier, null);
-  if (after.memberGoal && !isApart) asked.set(key, { ...goal, firstEvent: now.events, isOpen: true });
+  if (isWaiting) endWaiting();
+  if (memberGoal && !isApart) watchChange(taken, parts, now);
   return null;
+}
+
+function configurationOf(parts: readonly MemberRole[]): Action {
+  const namesWith = (wanted: MemberRole): string[] =>
+    parts.flatMap((part, row) => (part === wanted ? [replicaName(row)] : []));
+  return { do: 'configure', voters: namesWith('voter'), learners: namesWith('learner') };
 }
 
 /** Why asking now would undo another change, if it would. */
@@ -128,8 +105,13 @@ function obstacleTo(now: Frame, whom: string | undefined): string | null {
 
   // It would read the change when it wakes up, perhaps after newer ones.
   const row = whom ? rowOf(whom) : leaderRow(now);
-  if (row >= 0 && fieldOf(now, row, REPLICA.NOTE) === NOTE.PAUSED)
+  if (row >= 0 && isFrozen(now, row))
     return `${replicaName(row)} is frozen, so it cannot change the members.`;
+
+  // Between two leaders, the pending change may have gone to an earlier one, which would also read it late.
+  const frozenLeader = rowsOf(now).find((one) => isLeader(now, one) && isFrozen(now, one));
+  if (frozenLeader !== undefined && now.memberGoal?.isPending && !whom)
+    return `${replicaName(frozenLeader)} is frozen, and may still hold the last change. Resume it, and try again.`;
 
   // A change that no leader accepts also ends the pending one.
   if (now.memberGoal?.isPending && !hasReadyLeader(now) && !whom)
@@ -137,58 +119,22 @@ function obstacleTo(now: Frame, whom: string | undefined): string | null {
   return null;
 }
 
-export const hasReadyLeader = (now: Frame): boolean =>
-  now.memberGoal?.hasReadyLeader === true && !isDeposed(now, leaderRow(now));
-
-interface Asked {
-  voters: string[];
-  learners: string[];
-  firstEvent: number;
-  /** False once it has happened, or the user knows that it has not. */
-  isOpen: boolean;
+function canSendWaiting(now: Frame): boolean {
+  if (waitingEdit(now) === undefined || now.now !== now.end) return false;
+  return hasReadyLeader(now) && !now.memberGoal!.isLeaderBusy && obstacleTo(now, undefined) === null;
 }
 
-/** The changes that were not refused at once, by their actions. So undo and other branches need no care. */
-const asked = new Map<string, Asked>();
+async function sendWaiting(): Promise<void> {
+  // An earlier request may have taken it along.
+  const now = frame.peek()!;
+  if (!canSendWaiting(now)) return;
 
-runsSeen.subscribe(() => {
-  if (!isReopening.peek()) asked.clear();
-});
-
-const keyOf = ({ at, action }: Stamped): string => JSON.stringify([at, action]);
-
-/** The last change up to this moment, if it is still open. */
-function lastAsked({ now }: Frame): Asked | undefined {
-  const isAsked = (one: Stamped): boolean =>
-    one.at <= now && isMemberChange(one.action) && asked.has(keyOf(one));
-
-  const last = actions.peek().findLast(isAsked);
-  const change = last && asked.get(keyOf(last));
-  return change?.isOpen ? change : undefined;
-}
-
-const isHeadingFor = ({ voters, learners }: Asked, now: Frame): boolean =>
-  namesWith('voter', now).join() === voters.join() && namesWith('learner', now).join() === learners.join();
-
-function report(change: Asked, reason: string | null): void {
-  change.isOpen = false;
-  notifyAboutRun(`The members did not change as you asked. ${reason ?? 'The leader was replaced first'}.`);
-}
-
-async function reportWithReason(change: Asked): Promise<void> {
-  change.isOpen = false;
-  const answer = await ask({ type: 'change-failure', from: change.firstEvent });
-  if (answer?.type === 'change-failure') report(change, answer.text);
+  const changesGoal = rowsOf(now).some((row) => wantedPartOf(now, row) !== goalPartOf(now, row));
+  const refusal = changesGoal ? await send({}) : null;
+  endWaiting();
+  if (refusal !== null) notifyFailure(refusal.replace(/\.$/, ''));
 }
 
 frame.subscribe((now) => {
-  // Without a leader, nobody knows yet which configuration will last.
-  if (!now?.memberGoal || !hasReadyLeader(now)) return;
-
-  // At the time of a change, the frame may be from before it or after it.
-  const change = lastAsked(now);
-  if (!change || actions.peek().some(({ at, action }) => at === now.now && isMemberChange(action))) return;
-
-  if (!isHeadingFor(change, now)) void reportWithReason(change);
-  else if (now.memberGoal.isSettled) change.isOpen = false;
+  if (now && canSendWaiting(now)) void inTurn(sendWaiting);
 });

@@ -3,15 +3,16 @@ import { expect, test } from 'vitest';
 import { leaderRow, replicaName, rowsOf } from '../../../../src/engine/protocol/packed';
 import type { Action } from '../../../../src/engine/protocol/protocol';
 import { newRun } from '../../../../src/engine/run/new-run';
-import type { MemberRole } from '../../../../src/state/controls/members';
+import type { MemberRole } from '../../../../src/state/controls/member-goal';
 import { randomBelow, sampleSize, seeds } from '../../random';
 import { realPage } from '../../real-page';
 
 const page = await realPage();
 const { run, moment, notices } = page;
 const { addReplica } = await import('../../../../src/panels/members/add-member');
-const { changeMembers, currentPartOf, hasReadyLeader, wantedPartOf } =
-  await import('../../../../src/state/controls/members');
+const { changeMembers } = await import('../../../../src/state/controls/members');
+const { currentPartOf, hasReadyLeader, wantedPartOf } =
+  await import('../../../../src/state/controls/member-goal');
 const { isCut, take } = await import('../../../../src/state/controls/offers');
 
 const frame = () => run.frame.value!;
@@ -19,9 +20,13 @@ const parts = (of = currentPartOf): MemberRole[] => rowsOf(frame()).map((row) =>
 const leader = () => replicaName(leaderRow(frame()));
 
 async function wait(ms: number): Promise<void> {
+  const taken = run.actions.value.length;
   await moment.goTo(frame().now + ms * 1000);
   // A notice first asks for its reason.
   await run.ask({ type: 'timeline' });
+
+  // A change that has waited for the leader is sent on arrival, and only a later frame shows what came of it.
+  if (run.actions.value.length > taken) await wait(1);
 }
 
 async function openCluster(seed = 1): Promise<void> {
@@ -50,8 +55,8 @@ async function press(does: Action): Promise<string | null> {
 
 /** Each of these seeds has failed once. */
 const FAILED = [
-  697872, 800819, 903766, 1315554, 1378906, 1719423, 2178725, 2582594, 2685541, 3105248, 3184438, 3224033,
-  3548712, 4008014, 4237665, 4245584, 4633615, 4681129,
+  1000, 697872, 800819, 903766, 1315554, 1378906, 1719423, 2178725, 2582594, 2685541, 3105248, 3184438,
+  3224033, 3548712, 4008014, 4237665, 4245584, 4633615, 4681129,
 ];
 
 test.each([...FAILED, ...seeds(sampleSize(100, 20))])('no click drops a change (seed %i)', async (seed) => {
@@ -135,7 +140,8 @@ test.each([...FAILED, ...seeds(sampleSize(100, 20))])('no click drops a change (
     await run.act({ do: 'resume', replica });
     await run.act({ do: 'restart', replica });
   }
-  await wait(8000);
+  // A change that has waited for the leader is sent when a frame shows that it can be.
+  for (let turns = 0; turns < 2; turns++) await wait(8000);
   readNotices();
   expect(parts()).toEqual(wanted);
 });
@@ -154,6 +160,38 @@ test('a removal in the details keeps the voter that is catching up', async () =>
   expect(parts().filter((part) => part === 'voter')).toHaveLength(5);
   expect(parts()[5]).toBe('voter');
   expect(page.noticeText()).toBe('');
+});
+
+/** Lets time pass in small steps, as when the run plays. */
+async function play(ms: number): Promise<void> {
+  for (let passed = 0; passed < ms; passed += 10) await wait(10);
+}
+
+test('removing the leader right after an Add joins that change', async () => {
+  await openCluster();
+  const removed = leaderRow(frame());
+  const wanted = Array.from({ length: 6 }, (_, row) => (row === removed ? 'none' : 'voter'));
+
+  expect(await addReplica({})).toBeNull();
+  expect(await press({ do: 'remove', replica: leader() })).toBeNull();
+  expect(parts(wantedPartOf)).toEqual(wanted);
+
+  await play(1500);
+  expect(parts()).toEqual(wanted);
+  expect(page.noticeText()).toBe('');
+});
+
+test('a change that still waits is no part of a branch that begins before its click', async () => {
+  await openCluster();
+  await addReplica({});
+  await wait(1);
+  await press({ do: 'remove', replica: leader() });
+
+  await moment.goTo(frame().now - 500);
+  expect(parts(wantedPartOf)).toEqual(Array(6).fill('voter'));
+  await run.act({ do: 'heal' });
+  await play(1500);
+  expect(parts()).toEqual(Array(6).fill('voter'));
 });
 
 test('a change that the leader gives up says why', async () => {
