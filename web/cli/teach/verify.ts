@@ -54,14 +54,17 @@ export const verify = (projects?: WholeProjects): Command =>
     summary: 'Grade student submissions',
     usage: 'PATH... [options]',
     description:
-      'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. For code submissions, use Node 26.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
+      'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
     operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
     options: { ...OPTIONS, ...projects?.options },
     examples: [
-      ['Grade an export', 'verify submissions.zip --salt-file salt.txt --grades grades.csv'],
-      ['Fill in a gradebook', 'verify all.zip --exercise a.course.json --roster in.csv --grades out.csv'],
+      ['Grade an export', 'verify submissions.zip --exercise a.private.json --grades grades.csv'],
+      ['Fill in a gradebook', 'verify all.zip --exercise a.private.json --roster in.csv --grades out.csv'],
       ...(projects?.examples ?? []),
-      ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
+      [
+        'Grade a quarter of the class',
+        'verify all.zip --exercise a.private.json --shard 1/4 --json > shard-1.jsonl',
+      ],
     ],
     exitStatus: '0 if all submissions solve their tasks, 1 if not.',
     async run({ values, positionals }) {
