@@ -71,7 +71,16 @@ export class Replica {
     return this.#noted(this.#core.hello());
   }
 
-  /** Handles a message: an object, or its JSON text from a datagram. */
+  /**
+   * Handles a message: an object, or its JSON text from a datagram.
+   *
+   * Another Raft implementation may leave these fields out of an `AppendEntriesResponse`:
+   *
+   * - `round` defaults to the oldest unanswered request's.
+   * - On success, `matchIndex` defaults to the last index of whichever unanswered request ends earliest.
+   * - On rejection, `prevLogIndex` defaults to the newest request's. `rejectHint`, the last index that may match,
+   *   defaults to one less. `logTerm`, the follower's term at that index, defaults to the response's `term`.
+   */
   receive(message: unknown, now: number): Output {
     return this.#noted(this.#core.receive(message, now));
   }

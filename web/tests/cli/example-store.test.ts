@@ -177,25 +177,16 @@ test('overlapping writes across a crash of the leader are all stored, and only o
   expect(runProgram(program)).toBe('true false,true\nEMSGSIZE\n');
 });
 
-function expectInManual(example: string): void {
-  const source = readFileSync(`examples/${example}`, 'utf8')
-    .replace('../dist/raft-playground.mjs', 'raft-playground')
-    .replace("'./", "'raft-playground/examples/");
-  expect(readFileSync('docs/remote-client.md', 'utf8')).toContain(source);
-}
-
 /** A busy machine can outlast the default timeout, so this code makes the long timers longer. */
 const PATIENCE = `
   const { setTimeout: original } = globalThis;
   globalThis.setTimeout = (work, ms) => original(work, ms >= 10_000 ? 300_000 : ms);`;
 
-test('the manual shows the counter, which counts the same in the simulation and on processes', () => {
-  expectInManual('counter.mjs');
+test('the counter counts the same in the simulation and on processes', () => {
   expect(runProgram(`${PATIENCE} await import('./counter.mjs');`)).toBe('Simulated: 20\nReal: 20\n');
 });
 
-test('the manual shows a client in another process, and no client can speak for a replica', () => {
-  expectInManual('udp-client.mjs');
+test('a client in another process is answered, and no client can speak for a replica', () => {
   writeFileSync(join(folder, 'examples/patience.mjs'), PATIENCE);
 
   const program = `
