@@ -34,7 +34,7 @@ async function watchFrom(at: number): Promise<void> {
   if (changes.peek() !== recording) return;
 
   watched = recording;
-  playControls.stopsAt = linkedRun.peek()!.moment.now;
+  playControls.stopAt(linkedRun.peek()!.moment.now);
   play();
 }
 
@@ -73,7 +73,7 @@ frame.subscribe((shown) => {
   if (isSameRun && shown.now < playControls.stopsAt) return;
 
   watched = null;
-  playControls.stopsAt = Infinity;
+  playControls.removeStop();
   // In a paused run, the reader has gone past the moment by hand.
   if (!isSameRun || !playing.peek()) return;
 

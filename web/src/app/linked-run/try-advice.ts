@@ -44,7 +44,7 @@ async function playTo(until: number): Promise<void> {
   // Guided pace would stop for every step on the way.
   const restorePace = playControls.leaveGuided();
   playControls.overrideSpeed(speed);
-  playControls.stopsAt = until;
+  playControls.stopAt(until);
   play();
 
   let stopWatching: (() => void) | undefined;
@@ -58,7 +58,7 @@ async function playTo(until: number): Promise<void> {
   stopWatching?.();
 
   if (changes.peek() === recording && frame.peek()!.now >= until) pause();
-  playControls.stopsAt = Infinity;
+  playControls.removeStop();
   if (playControls.speedOverride.peek() !== speed) return;
 
   playControls.overrideSpeed(null);

@@ -16,7 +16,7 @@ let run = runsSeen.peek();
 effect(() => {
   const isNew = run !== runsSeen.value;
   run = runsSeen.value;
-  if (isOnStage.value) playControls.opensUntil = Infinity;
-  else if (lesson.value) playControls.opensUntil = ROLE.CANDIDATE;
-  else if (isNew) playControls.opensUntil = ROLE.LEADER;
+  if (isOnStage.value) playControls.keepOpeningUntil(Infinity);
+  else if (lesson.value) playControls.keepOpeningUntil(ROLE.CANDIDATE);
+  else if (isNew) playControls.keepOpeningUntil(ROLE.LEADER);
 });

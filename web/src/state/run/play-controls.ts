@@ -72,16 +72,10 @@ export class PlayControls {
   /** Whether the run plays, but time stands still for a sentence. */
   readonly isHolding: ReadonlySignal<boolean> = this.#state.isHolding;
 
-  /**
-   * The role that some replica must reach to end the opening: leader, or candidate if elections are to be
-   * watched. With Infinity it never ends.
-   */
-  opensUntil: number = ROLE.LEADER;
+  #opensUntil: number = ROLE.LEADER;
+  #stopsAt = Infinity;
+  #guide: Guide | null = null;
 
-  /** Playing does not go beyond this time, in µs. Whoever sets it also pauses there. */
-  stopsAt = Infinity;
-
-  guide: Guide | null = null;
   /** The fixed speed that the reader has chosen last, as opposed to one that a run asks for. */
   readersSpeed: number | null = null;
 
@@ -104,6 +98,38 @@ export class PlayControls {
 
   constructor(ports: Ports) {
     this.#ports = ports;
+  }
+
+  /** The role that some replica must reach to end the opening. With Infinity it never ends. */
+  get opensUntil(): number {
+    return this.#opensUntil;
+  }
+
+  /** Playing does not go beyond this time, in µs. */
+  get stopsAt(): number {
+    return this.#stopsAt;
+  }
+
+  get guide(): Guide | null {
+    return this.#guide;
+  }
+
+  /** The role is leader, or candidate if elections are to be watched. */
+  keepOpeningUntil(role: number): void {
+    this.#opensUntil = role;
+  }
+
+  /** The caller also pauses there, and then calls `removeStop`. */
+  stopAt(time: number): void {
+    this.#stopsAt = time;
+  }
+
+  removeStop(): void {
+    this.#stopsAt = Infinity;
+  }
+
+  followGuide(guide: Guide): void {
+    this.#guide = guide;
   }
 
   play(): void {
@@ -184,9 +210,9 @@ export class PlayControls {
    */
   follow(frame: Frame, before: Frame | null): void {
     if (this.#ruled.peek() !== null) {
-      if (isAnyone(frame, this.opensUntil)) this.#rule(SETTLED_SPEED);
+      if (isAnyone(frame, this.#opensUntil)) this.#rule(SETTLED_SPEED);
       // When elections are watched, speed up until each next one, as for the first.
-      else if (this.opensUntil === ROLE.CANDIDATE) this.leaveToRule();
+      else if (this.#opensUntil === ROLE.CANDIDATE) this.leaveToRule();
     }
     if (frame.violation !== null && !this.#violated) this.pause();
     // After going back to before the violation, the run may come to it again.
@@ -222,7 +248,7 @@ export class PlayControls {
     const real = Math.min(ms - this.#lastTick, LONGEST_TICK);
     this.#lastTick = ms;
 
-    const pace = this.guide?.pace(real);
+    const pace = this.#guide?.pace(real);
     // The guide may have shown a frame that pauses the run.
     if (!this.playing.value) return;
     this.#state.isHolding.value = pace?.isHeld ?? false;
@@ -233,7 +259,7 @@ export class PlayControls {
     this.#leftOver = wanted - whole;
 
     const end = this.#ports.end();
-    const to = Math.min(from + whole, limit, this.stopsAt, now < end ? end : Infinity);
+    const to = Math.min(from + whole, limit, this.#stopsAt, now < end ? end : Infinity);
     if (to <= from) return;
 
     this.#advancing = true;

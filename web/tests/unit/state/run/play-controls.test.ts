@@ -197,7 +197,7 @@ describe('the opening rule', () => {
 
   test('ends with the first candidate when elections are being watched', () => {
     const { playControls } = page;
-    playControls.opensUntil = ROLE.CANDIDATE;
+    playControls.keepOpeningUntil(ROLE.CANDIDATE);
     playControls.follow(frameAt(1, ROLE.FOLLOWER), null);
     expect(playControls.speed.value).toBe(OPENING_SPEED);
     playControls.follow(frameAt(1, ROLE.CANDIDATE), null);
