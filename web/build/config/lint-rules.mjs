@@ -1,7 +1,7 @@
 /** The project's own rules for Oxlint. `.oxlintrc.json` says where each applies. */
 import { posix } from 'node:path';
 
-/** `cli` and the folders of `src`, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
+/** `cli` and the folders of `src`, as in `src/README.md`. Each may import those before it. */
 export const LAYERS = [
   ...['workers', 'files', 'engine', 'sources', 'share', 'library', 'grading', 'cli'],
   ...['state', 'ui', 'site', 'stage', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'replica'],
@@ -17,12 +17,12 @@ const TOP = '.';
  */
 const ORDERED = {
   engine: {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: ['pkg', 'protocol', 'core', 'words', 'run', 'inquiries', 'playback', 'jobs', TOP],
     top: ['simulator', 'worker', 'engine-worker'],
   },
   'sources/logs': {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: ['facts', 'dialects', 'cluster', 'advice', 'losses', 'problems', 'answer', TOP],
     top: ['axis', 'bands', 'playback', 'rebuild'],
   },
@@ -31,7 +31,7 @@ const ORDERED = {
     folders: ['names', 'submissions', 'class-list', 'students', 'marks', 'class-table', 'gradebook'],
   },
   state: {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: [TOP, 'browser', 'learner', 'places', 'run', 'inquiries', 'controls'],
     top: ['read-only'],
   },
@@ -43,7 +43,7 @@ const ORDERED = {
     ],
   },
   panels: {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: [
       ...['layout', TOP, 'page', 'expression', 'find', 'events', 'machine', 'why', 'settings', 'regions'],
       ...['controls', 'share', 'members', 'client', 'inspector', 'tasks', 'zips', 'sources', 'history'],
@@ -52,7 +52,7 @@ const ORDERED = {
     top: ['programs'],
   },
   puzzles: {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: ['logs', 'figure', 'practice', 'repair', 'draw', 'exam', TOP],
     top: ['puzzles'],
   },
@@ -65,7 +65,7 @@ const ORDERED = {
     top: ['teach', 'set-up-part', 'submissions-part', 'write-part'],
   },
   app: {
-    map: '../crate/ARCHITECTURE.md',
+    map: 'src/README.md',
     folders: ['routes', 'start', 'tour', 'linked-run', 'story', 'stage-area', 'screen-reader', 'page'],
   },
 };
@@ -172,7 +172,7 @@ const layers = {
     const layer = layerOf(fileOf(context));
     const forbidden = forbiddenFor(layer);
     if (!forbidden) {
-      const message = `${layer} is not a layer. Add it to build/config/lint-rules.mjs and to ARCHITECTURE.md.`;
+      const message = `${layer} is not a layer. Add it to build/config/lint-rules.mjs and to the map of its half.`;
       return { Program: (node) => context.report({ node, message }) };
     }
 

@@ -124,9 +124,10 @@ test.each(['ImportDeclaration', 'ImportExpression'])(
   },
 );
 
-test('the map of the code lists the layers in their order, and the entry files', () => {
+test('the maps of the code list the layers in their order, and the entry files', () => {
   const map = readFileSync(new URL('../../../../crate/ARCHITECTURE.md', import.meta.url), 'utf8');
-  const [table] = /^\| `web\/src` .*?\n\n/ms.exec(map)!;
+  const folders = readFileSync(new URL('../../../src/README.md', import.meta.url), 'utf8');
+  const [table] = /^\| `web\/src` .*?\n\n/ms.exec(folders)!;
   const listed = table
     .split('\n')
     .flatMap((row) => row.split('|')[1]?.match(/(?<=`|`\.\.\/)[\w-]+(?=`)/g) ?? []);
