@@ -7,6 +7,7 @@ import { manualEntries, manualFiles } from '../../../build/manual/pages';
 import { searchIn } from '../../../src/site/search';
 import { OLDEST_BROWSERS } from '../../../build/config/oldest-browsers';
 import { OLDEST_NODE } from '../../../cli/node-version';
+import outputSchema from '../../../docs/output.schema.json';
 import { PACKAGE_FILE, packageAddress } from '../../../src/share/npm-package';
 import { MANUAL_TOPICS } from '../../../src/ui/manual-topics';
 
@@ -62,6 +63,17 @@ test('every address that a release has had is still there, or leads to its new p
   const addresses = released.trim().split(/\s+/);
   expect(addresses.length).toBeGreaterThan(700);
   expect(addresses.filter((address) => !stillOpens(address))).toEqual([]);
+});
+
+test('the page on JSON output names every top-level key of the schema', () => {
+  const sharedParts = ['problem', 'finding', 'labRun', 'failureGroup', 'explanation'];
+  const keys = Object.entries(outputSchema.$defs)
+    .filter(([name]) => !sharedParts.includes(name))
+    .flatMap(([, { properties }]) => Object.keys(properties));
+  expect(keys).toContain('findings');
+
+  const page = readFileSync(new URL('json.md', DOCS), 'utf8');
+  expect(keys.filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
 });
 
 test('no page has an anchor twice', () => {
@@ -124,7 +136,7 @@ test.for(['salt', 'SALT', 'What is a salt?', 'sallt'])('a search for "%s" leads 
 
 test('a search for "consensus" leads with its definition in the glossary', () => {
   expect(search('consensus')[0]!.id).toBe('glossary.html#consensus');
-  expect(textOf('search.html')).toContain('<a href="../glossary.html">Glossary</a>');
+  expect(textOf('debugger.html')).toContain('<a href="../glossary.html">Glossary</a>');
 });
 
 test.for([
