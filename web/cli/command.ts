@@ -9,7 +9,8 @@
  *    refuses an output that would destroy something.
  * 3. Print with `print` and `warn` from `output.ts`, which filter control characters.
  * 4. Run `RECORD=1 cargo xtask test cli commands --dev && npm run format` in `web`, which writes
- *    `web/docs/commands.md`.
+ *    `web/docs/commands.md`. That page only names the options, so the help is their reference.
+ * 5. Describe each new key of `--json` in `web/docs/output.schema.json`, and list a top-level one in `json.md`.
  */
 import { existsSync } from 'node:fs';
 import * as commander from 'commander';

@@ -32,7 +32,7 @@ export const MANUAL_TOPICS = {
   ownProgram: 'own-program.html',
   rustExercises: 'rust-exercises.html',
   rustLab: 'rust-lab.html',
-  search: 'search.html',
+  search: 'checks.html#rules-of-the-built-in-raft',
   explore: 'explore.html',
   logs: 'logs.html',
   puzzles: 'puzzles.html',

@@ -18,9 +18,11 @@ test('Help opens the manual, whose search works by keyboard', async ({ visit }) 
 
 test('an old link leads to the page that now has its section', async ({ visit }) => {
   const { page } = await visit({ panels: '' });
-  await page.goto(new URL('manual/search.html#several-bugs', page.url()).href, { waitUntil: 'commit' });
-  await page.waitForURL(/reports\.html#several-bugs$/);
-  await expect.poll(() => page.locator(':target').textContent()).toBe('Several bugs');
+  await page.goto(new URL('manual/programs.html#on-the-command-line', page.url()).href, {
+    waitUntil: 'commit',
+  });
+  await page.waitForURL(/course-tests\.html#test-python-or-javascript$/);
+  await expect.poll(() => page.locator(':target').textContent()).toBe('Test Python or JavaScript');
 
   // These pages no longer exist.
   await page.goto(new URL('go-test.html#slow-places', page.url()).href, { waitUntil: 'commit' });

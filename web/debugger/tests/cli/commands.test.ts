@@ -36,31 +36,34 @@ test('no command of the debugger writes to the terminal past the filter', () => 
 const inMarkdown = (text: string): string =>
   text.replaceAll(/[*_<]/g, '\\$&').replaceAll(/(?<![\w-])--[\w-]*/g, '`$&`');
 
-const item = (term: string, about: string): string => `- ${term}: ${inMarkdown(about)}`;
+const SYNOPSIS_WIDTH = 88;
 
-const optionsOf = ({ options }: About) =>
-  Object.entries(options)
+/** The call with all its options, wrapped as a block of code. */
+function synopsisOf({ name, usage, options }: About): string {
+  const terms = Object.entries(options)
     .filter(([, { isHidden }]) => !isHidden)
-    .map(([long, option]) => ({
-      name: `\`--${long}\``,
-      group: option.group,
-      line: item(`\`${termOf(long, option)}\``, option.about),
-    }));
+    .map(([long, option]) => `[${termOf(long, option)}]`);
+  const [before, after] = usage.split('[options]').map((part) => part.trim());
 
-const LINES = ALL.flatMap(optionsOf).map(({ line }) => line);
-
-/** Options that several commands declare alike. `--json` and `--seed` mean something else in other commands. */
-const SHARED = new Set(
-  LINES.filter((line, nth) => LINES.indexOf(line) < nth && !/^- `--(json|seed)\b/.test(line)),
-);
+  const lines = [`    raft-playground ${name}`];
+  for (const part of [before, ...terms, after]) {
+    if (!part) continue;
+    const longer = `${lines.at(-1)!} ${part}`;
+    if (longer.length <= SYNOPSIS_WIDTH) lines[lines.length - 1] = longer;
+    else lines.push(`        ${part}`);
+  }
+  return lines.join('\n');
+}
 
 /** A guide describes these commands, so this page links to it instead. */
 const GUIDES: Partial<Record<string, string>> = {
   check: 'debugger.md',
-  search: 'search.md',
+  search: 'debugger.md#search-for-bugs',
   test: 'go-reference.md#run-the-tests',
   show: 'show.md',
   run: 'scenarios.md',
+  trace: 'json.md#traces',
+  merge: 'grading.md#grade-in-shards',
   explore: 'explore.md',
   gradescope: 'grading.md#gradescope',
   open: 'go.md#watch-it-on-the-page',
@@ -74,36 +77,20 @@ const GUIDES: Partial<Record<string, string>> = {
 };
 
 function sectionOf(command: About): string[] {
-  const { name, usage, summary, description, operands = {}, exitStatus } = command;
+  const { name, summary, description } = command;
   const guide = GUIDES[name];
-  const groups = new Map<string | undefined, string[]>();
-  const add = (group: string | undefined, line: string) =>
-    groups.set(group, [...(groups.get(group) ?? []), line]);
-  for (const [operand, about] of Object.entries(operands)) add(undefined, item(`\`${operand}\``, about));
-  const options = optionsOf(command);
-  for (const { group, line } of options) if (!SHARED.has(line)) add(group, line);
-  const shared = options.filter(({ line }) => SHARED.has(line));
-  for (const group of new Set(shared.map((one) => one.group))) {
-    const names = shared.filter((one) => one.group === group).map((one) => one.name);
-    add(group, `- ${names.join(', ')} ([shared](#shared-options))`);
-  }
   return [
     `## ${name}`,
-    `    raft-playground ${name} ${usage}`,
     guide === undefined ? inMarkdown(description) : `[${inMarkdown(summary)}](${guide}).`,
-    ...[...groups].map(([group, lines]) => (group ? `${group}:\n\n` : '') + lines.join('\n')),
-    `Exit status: ${inMarkdown(exitStatus)}`,
+    synopsisOf(command),
   ];
 }
 
 test('the manual lists the commands as they are declared', () => {
   const blocks = [
     '# Commands and options',
-    'The commands below are generated from the same declarations as `raft-playground help COMMAND`, which adds examples. [Command-line conventions](#command-line-conventions) describes files and output formats.',
-    ALL.map(({ name }) => `[\`${name}\`](#${name})`).join(', '),
+    "This page lists each command's options. **`raft-playground help COMMAND` explains every option,** with its default, and also has examples and the command's exit statuses. [Command-line conventions](#command-line-conventions) describes files and output formats.",
     ...ALL.flatMap(sectionOf),
-    '## Shared options',
-    [...SHARED].join('\n'),
   ];
   const file = new URL('../../../docs/commands.md', import.meta.url);
 
