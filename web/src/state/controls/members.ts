@@ -64,10 +64,16 @@ async function send({ action, edit: chosen, ask: whom }: MemberRequest): Promise
   const obstacle = isApart ? null : obstacleTo(now, whom);
   if (obstacle) return obstacle;
 
-  // In the past, only an action can begin the new branch.
-  if (now.memberGoal?.isLeaderBusy && !isApart && !whom && now.now === now.end) {
-    addToWaitingEdit(now, edit);
-    return null;
+  if (!isApart && !whom) {
+    // In the past, only an action can begin the new branch.
+    if (now.now === now.end && shouldWait(now)) {
+      addToWaitingEdit(now, edit);
+      return null;
+    }
+
+    const holder = frozenHolderOf(now);
+    if (holder !== undefined)
+      return `${replicaName(holder)} is frozen, and may still hold the last change. Resume it, and try again.`;
   }
 
   const parts = rowsOf(now).map((row) => edit[replicaName(row)] ?? wantedPartOf(now, row));
@@ -108,19 +114,31 @@ function obstacleTo(now: Frame, whom: string | undefined): string | null {
   if (row >= 0 && isFrozen(now, row))
     return `${replicaName(row)} is frozen, so it cannot change the members.`;
 
-  // Between two leaders, the pending change may have gone to an earlier one, which would also read it late.
-  const frozenLeader = rowsOf(now).find((one) => isLeader(now, one) && isFrozen(now, one));
-  if (frozenLeader !== undefined && now.memberGoal?.isPending && !whom)
-    return `${replicaName(frozenLeader)} is frozen, and may still hold the last change. Resume it, and try again.`;
-
   // A change that no leader accepts also ends the pending one.
   if (now.memberGoal?.isPending && !hasReadyLeader(now) && !whom)
     return 'The last change of members is still waiting for a leader. Let the run go on, and try again.';
   return null;
 }
 
+/** Between two leaders, the pending change may have gone to a frozen earlier one, which would read it after newer ones. */
+function frozenHolderOf(now: Frame): number | undefined {
+  if (!now.memberGoal?.isPending) return undefined;
+  return rowsOf(now).find((row) => isLeader(now, row) && isFrozen(now, row));
+}
+
+/** Whether the leader is at work on a change, and the next one has to wait for that. */
+function shouldWait(now: Frame): boolean {
+  if (now.memberGoal?.isLeaderBusy) return true;
+
+  // If the change is no longer pending once its new voters have caught up, no frozen replica holds it.
+  const isCatchingUp = (row: number): boolean =>
+    currentPartOf(now, row) === 'learner' && goalPartOf(now, row) === 'voter';
+  return frozenHolderOf(now) !== undefined && rowsOf(now).some(isCatchingUp);
+}
+
 function canSendWaiting(now: Frame): boolean {
   if (waitingEdit(now) === undefined || now.now !== now.end) return false;
+  if (frozenHolderOf(now) !== undefined) return false;
   return hasReadyLeader(now) && !now.memberGoal!.isLeaderBusy && obstacleTo(now, undefined) === null;
 }
 

@@ -181,6 +181,23 @@ test('removing the leader right after an Add joins that change', async () => {
   expect(page.noticeText()).toBe('');
 });
 
+test.for([0, 10, 20, 30, 40, 60, 80])(
+  'a frozen former leader can be removed %i ms after an Add',
+  async (ms) => {
+    await openCluster();
+    const frozen = leaderRow(frame());
+    await run.act({ do: 'pause', replica: leader() });
+    await wait(2000);
+
+    expect(await addReplica({})).toBeNull();
+    await play(ms);
+    expect(await press({ do: 'remove', replica: replicaName(frozen) })).toBeNull();
+
+    await play(1000);
+    expect(parts()).toEqual(Array.from({ length: 6 }, (_, row) => (row === frozen ? 'none' : 'voter')));
+  },
+);
+
 test('a change that still waits is no part of a branch that begins before its click', async () => {
   await openCluster();
   await addReplica({});
@@ -214,18 +231,36 @@ test('a change without a leader leaves the pending one alone', async () => {
 });
 
 test.for([
-  ['a majority', 3],
-  ['a minority', 2],
-] as const)('during a partition, a new replica joins the leader’s side, which is %s', async ([, size]) => {
+  ['a majority', 3, 5],
+  ['a minority', 2, 5],
+  ['the leader alone', 1, 5],
+  ['one of three', 2, 4],
+] as const)(
+  'during a partition, a new replica joins the leader’s side, which is %s',
+  async ([, size, end]) => {
+    await openCluster();
+    const rows = [leaderRow(frame()), ...rowsOf(frame()).filter((row) => row !== leaderRow(frame()))];
+    const sides = [rows.slice(0, size), rows.slice(size, end), rows.slice(end)];
+    const groups = sides.filter((side) => side.length > 0).map((side) => side.map(replicaName));
+    await run.act({ do: 'partition', groups });
+
+    expect(await addReplica({})).toBeNull();
+    const cutsOfNew = rows.map((row) => [isCut(frame(), 5, row), isCut(frame(), row, 5)]);
+    expect(cutsOfNew).toEqual(rows.map((_, nth) => [nth >= size, nth >= size]));
+    expect(run.actions.value.map(({ action }) => action.do)).toEqual(['partition', 'cut', 'add']);
+  },
+);
+
+test('an isolated leader stays isolated, and the next leader adds the new replica', async () => {
   await openCluster();
-  const rows = [leaderRow(frame()), ...rowsOf(frame()).filter((row) => row !== leaderRow(frame()))];
-  const groups = [rows.slice(0, size), rows.slice(size)].map((side) => side.map(replicaName));
-  await run.act({ do: 'partition', groups });
+  const isolated = leaderRow(frame());
+  await run.act({ do: 'isolate', replica: leader() });
 
   expect(await addReplica({})).toBeNull();
-  const cutsOfNew = rows.map((row) => [isCut(frame(), 5, row), isCut(frame(), row, 5)]);
-  expect(cutsOfNew).toEqual(rows.map((_, nth) => [nth >= size, nth >= size]));
-  expect(run.actions.value.map(({ action }) => action.do)).toEqual(['partition', 'cut', 'add']);
+  expect([isCut(frame(), isolated, 5), isCut(frame(), 5, isolated)]).toEqual([true, true]);
+
+  await wait(3000);
+  expect(parts()).toEqual(Array(6).fill('voter'));
 });
 
 test('one cut link is no partition, so a new replica reaches everyone', async () => {
