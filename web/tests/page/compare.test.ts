@@ -40,6 +40,36 @@ test('closing Compare gives her own run back', async ({ visit }) => {
   await expect.poll(() => she.replicas()).toHaveLength(5);
 });
 
+test('a tool that replaces Compare leaves her a way back to her own run', async ({ visit }) => {
+  const she = await visit({ at: LINK });
+  await watchesWorstRun(she);
+
+  await she.picks('Tools', 'Search for a failure');
+  await she.seesNotice(/still shows a run from Compare/);
+  await expect.poll(() => she.replicas()).toHaveLength(3);
+
+  await she.notices.getByRole('button', { name: 'Back to the original' }).click();
+  await expect.poll(() => she.replicas()).toHaveLength(5);
+});
+
+test('while she watches a repeated run, only the comparison gets the crash', async ({ visit }) => {
+  const scenario = JSON.stringify({ title: 'Calm', end_ms: 1000, clients: 1, workload: { rate: 20 } });
+  const she = await visit({
+    at: await compareFragment({ scenario, options: { seeds: 5, vary: 'replicas=3,5' } }),
+  });
+  const panel = panelOf(she);
+  const repeated = () => panel.locator('.compare-repeated').innerText();
+  await watchesWorstRun(she);
+
+  await panel.getByRole('button', { name: 'Add a leader crash' }).click();
+  await expect.poll(repeated).toMatch(/crash/i);
+  await expect.poll(() => she.replicas()).toHaveLength(3);
+
+  await panel.getByRole('button', { name: 'Back to the original' }).click();
+  await expect.poll(() => she.replicas()).toHaveLength(5);
+  await expect.poll(repeated).not.toMatch(/crash/i);
+});
+
 test('while she watches a repeated run, only the comparison gets the load', async ({ visit }) => {
   const she = await visit({ at: LINK });
   const panel = panelOf(she);

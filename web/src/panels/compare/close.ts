@@ -1,7 +1,7 @@
 /** What happens when Compare closes. */
-import { runsSeen } from '../../state/run/run';
-import { closeWorkbench } from '../layout/workbench';
-import { returnToOriginal } from './stand-in';
+import { notifyAboutRun, runsSeen } from '../../state/run/run';
+import { closeWorkbench, workbench } from '../layout/workbench';
+import { returnToOriginal, standIn } from './stand-in';
 import { stop } from './state';
 
 let runAtClose = 0;
@@ -12,6 +12,12 @@ export const isAnotherRunSinceClose = (): boolean => runsSeen.peek() !== runAtCl
 export function noteClosed(): void {
   stop();
   runAtClose = runsSeen.peek();
+
+  // She may have opened the other tool for this very run, so it stays on the stage.
+  if (workbench.peek() !== null && standIn.peek() !== null) {
+    const wayBack = { text: 'Back to the original', press: () => void returnToOriginal() };
+    notifyAboutRun('The stage still shows a run from Compare.', wayBack);
+  }
 }
 
 /** Only the panel has the way back to the reader's own run, so closing it takes that way. */
