@@ -101,7 +101,10 @@ export class Entries {
   /** Whether writing the place into the current entry would cost a way back. */
   needsNewEntry({ view, isHome }: Place): boolean {
     const { stage, left } = this.#runs();
-    if (view !== this.place.view) return true;
+
+    // Esc counts as no input. The address must show the run at once, so the closed view gives up its entry.
+    const replacesView = view === undefined && !this.#mayPush;
+    if (view !== this.place.view && !replacesView) return true;
     if (!isHome && stage.home === this.index && needsEntry(stage)) return true;
 
     const isAtRisk = ({ home }: KeptRun): boolean =>

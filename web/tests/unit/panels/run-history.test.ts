@@ -59,6 +59,11 @@ class Reader {
 
   closesView = (): void => {
     this.tab.click();
+    this.pressesEsc();
+  };
+
+  /** Browsers do not count this key as input. */
+  pressesEsc = (): void => {
     this.tab.view = null;
     this.tab.history.show();
   };
@@ -138,7 +143,12 @@ test.each([...FAILED, ...seeds(sampleSize(500, 100))])(
     const moves: (() => unknown)[] = [
       ...[she.acts, she.acts, she.branches, she.renames, she.rewinds],
       ...[she.drops, she.drops, () => she.drops('long file'), she.entersLink],
-      ...[she.watchesWorstRun, she.returnsToOriginal, she.closesView, she.reloads],
+      ...[
+        she.watchesWorstRun,
+        she.returnsToOriginal,
+        seed % 2 === 0 ? she.pressesEsc : she.closesView,
+        she.reloads,
+      ],
       ...[-1, -1, -1, -2, 1, 1].map((by) => () => tab.go(by)),
       () => she.followsLink(address()),
       () => tab.enter(address()),
@@ -219,6 +229,24 @@ test.for(['#scenario', linkOf(runCalled('shared'))])(
     }
   },
 );
+
+test.for(['Back', 'a reload'])('after %s, Esc closes a view, and the address shows her run', async (how) => {
+  const she = await withFourRuns();
+  const { tab } = she;
+  for (const address of how === 'Back' ? ['#learn', '#gallery'] : ['#learn']) {
+    she.followsLink(address);
+    await tab.finishAll();
+  }
+  if (how === 'Back') tab.go(-1);
+  else await she.reloads();
+  await tab.finishAll();
+
+  she.pressesEsc();
+  await tab.finishAll();
+  expect(tab.entries[tab.position]!.fragment).toBe(linkOf(tab.stage!));
+  expect(tab.unaskedPushes).toBe(0);
+  expect([...(await she.walks())]).toEqual(expect.arrayContaining([...she.made.keys()]));
+});
 
 test('the entries of version 2.0 still open', async () => {
   const { tab, made } = await withFourRuns();
