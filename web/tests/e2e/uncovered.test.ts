@@ -60,3 +60,25 @@ test('the icons of scrolled details lie on no row', async ({ visit }) => {
   await details.evaluate((panel) => panel.scrollTo(0, 0));
   await expect.poll(isRowBesideIcons).toBe(true);
 });
+
+test("beside a table of nine, a replica's buttons cover no other replica", async ({ visit }) => {
+  const she = await visit({ panels: '', viewport: { width: 1366, height: 768 } });
+  await she.standsAt(900, { ...WITH_LOGS, replicas: 9 });
+  await she.showsTable();
+
+  const coveredCircles = (bar: Locator) =>
+    bar.evaluate((one) => {
+      const { left, right, top, bottom } = one.getBoundingClientRect();
+      const circles = [...document.querySelectorAll('.replica .body')];
+      const boxes = circles.map((circle) => circle.getBoundingClientRect());
+      return boxes.filter(
+        (box) => box.left < right && box.right > left && box.top < bottom && box.bottom > top,
+      ).length;
+    });
+
+  for (const number of '139') {
+    await she.stage.press(number);
+    const bar = she.stage.getByRole('group', { name: `Actions for S${number}` });
+    await expect.poll(() => coveredCircles(bar), { message: `S${number}` }).toBe(0);
+  }
+});

@@ -33,7 +33,30 @@ const KEPT_VISIBLE = '.body, .role, .toolbar > *, .run-bar > *, .notice, .story,
 const EMPTY_EDGE = 3;
 
 /** Puts the bar where it covers the least. If a replica's bar still covers something, it gets `data-has-no-room`. */
-export function placeBar(bar: HTMLElement, { at, reach, isReplica }: Anchor, layout: Layout): void {
+export function placeBar(bar: HTMLElement, anchor: Anchor, layout: Layout): void {
+  bar.toggleAttribute('data-narrow', false);
+  let best = bestPlace(bar, anchor, layout);
+
+  // In two rows, the bar may fit into the margin beside a table.
+  if (!best.isFree) {
+    bar.toggleAttribute('data-narrow', true);
+    const narrow = bestPlace(bar, anchor, layout);
+    if (narrow.isFree) best = narrow;
+    bar.toggleAttribute('data-narrow', narrow.isFree);
+  }
+
+  const room = bar.parentElement!.getBoundingClientRect();
+  const { left, top } = best.place;
+  bar.style.translate = `${Math.round(left - room.left)}px ${Math.round(top - room.top)}px`;
+  bar.toggleAttribute('data-has-no-room', !best.isFree);
+}
+
+/** For the size that the bar has now. */
+function bestPlace(
+  bar: HTMLElement,
+  { at, reach, isReplica }: Anchor,
+  layout: Layout,
+): { place: DOMRect; isFree: boolean } {
   const stage = bar.closest('.stage')!;
   const room = bar.parentElement!.getBoundingClientRect();
   const { width, height } = bar.getBoundingClientRect();
@@ -94,8 +117,7 @@ export function placeBar(bar: HTMLElement, { at, reach, isReplica }: Anchor, lay
 
   const choices = (free.length > 0 ? free : places).map((place) => ({ place, cost: costOf(place) }));
   const { place } = choices.reduce((best, other) => (other.cost < best.cost ? other : best));
-  bar.style.translate = `${Math.round(place.left - room.left)}px ${Math.round(place.top - room.top)}px`;
-  bar.toggleAttribute('data-has-no-room', free.length === 0);
+  return { place, isFree: free.length > 0 };
 }
 
 function boxesOf(stage: Element, selector: string): DOMRect[] {
