@@ -260,3 +260,41 @@ test('Back to the original leads to her run after another Raft, a reload and a n
   await back.click();
   await expectRun(she, hash, 2);
 });
+
+test('after Back, an entered address adds only its own entry, and Back returns to her run', async ({
+  visit,
+}) => {
+  // A tab that is not reused has a short history.
+  const she = await visit({ before: () => Promise.resolve() });
+  await she.standsAt(300, ORDERLY);
+  await she.crashes('S3');
+  await she.drops('other.json', OTHER);
+  await she.seesRun('Other');
+  await expect.poll(() => titleInHistory(she)).toBe('Other');
+
+  // To the browser, Playwright's own queries count as input. So the rest uses its protocol, and the mouse's Back button.
+  const browser = await she.page.context().newCDPSession(she.page);
+  const pressBack = async (): Promise<void> => {
+    for (const type of ['mousePressed', 'mouseReleased'] as const)
+      await browser.send('Input.dispatchMouseEvent', { type, button: 'back', x: 1, y: 1, clickCount: 1 });
+  };
+  const titles = async (): Promise<unknown> => {
+    const expression =
+      "[document.querySelector('.menu-button .title')?.innerText, history.state?.run?.title]";
+    return (await browser.send('Runtime.evaluate', { expression, returnByValue: true })).result.value;
+  };
+
+  await pressBack();
+  await expect.poll(titles).toEqual([ORDERLY.title, ORDERLY.title]);
+  const { currentIndex } = await browser.send('Page.getNavigationHistory');
+
+  const url = new URL('#scenario.figure-7', she.page.url()).href;
+  await browser.send('Page.navigate', { url, transitionType: 'typed' });
+  await expect.poll(titles).toContainEqual(expect.stringContaining('Figure 7'));
+
+  await pressBack();
+  await expect.poll(titles).toEqual([ORDERLY.title, ORDERLY.title]);
+
+  const { entries } = await browser.send('Page.getNavigationHistory');
+  expect(entries.slice(currentIndex + 1)).toHaveLength(1);
+});
