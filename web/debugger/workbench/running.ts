@@ -88,7 +88,7 @@ export const isSameRun = (one: SharedProgram, other: SharedProgram): boolean =>
   one.test?.text === other.test?.text && one.seed === other.seed && one.amongOurs === other.amongOurs;
 
 /** The draft, with the moment on the stage and what was done to get there. */
-export function draftOnStage(): SharedProgram {
+function draftOnStage(): SharedProgram {
   const [program, stage] = [draft.peek()!, onStage.peek()];
   if (stage?.program.main !== program.main || !isSameRun(stage.program, program)) return program;
   // A typo that stops the program at its start must not lose the moment that it was run for.

@@ -47,7 +47,7 @@ const actedOn = signal<Pick>(null);
 
 export const hideBar = (): void => void (actedOn.value = selected.peek());
 
-export function NearSelection() {
+function NearSelection() {
   const pick = selected.value;
   if (pick === null || pick === actedOn.value || pick.kind === 'entry' || tool.value === 'cut') return null;
   const [now, layout] = [changedFrame.value, stageLayout.value];

@@ -80,7 +80,7 @@ export function readBack(): void {
 export type JoinedEvent = EventView & { times: number };
 
 /** Every heartbeat to a crashed replica is an event. Until something else happens, equal losses share the first one's row. */
-export function joinRepeats(events: readonly EventView[]): JoinedEvent[] {
+function joinRepeats(events: readonly EventView[]): JoinedEvent[] {
   const rows: JoinedEvent[] = [];
   const losses = new Map<string, JoinedEvent>();
 

@@ -13,7 +13,7 @@ const state = {
   pointed: signal<readonly Mark[] | null>(null),
 };
 
-export const { chosenCandidate, pointed } = readOnly(state);
+export const { pointed } = readOnly(state);
 
 export function chooseCandidate(replica: number): void {
   state.chosenCandidate.value = replica;
@@ -30,7 +30,7 @@ export function pointsAt(marks: readonly Mark[]) {
 }
 
 export function shownCandidate({ candidates, winners }: PuzzleAnswers): PuzzleCandidate | undefined {
-  return candidates[chosenCandidate.value ?? -1] ?? candidates[winners[0] ?? 0];
+  return candidates[state.chosenCandidate.value ?? -1] ?? candidates[winners[0] ?? 0];
 }
 
 export function marksFor(topic: Topic, { answers }: Solved): Mark[] {
