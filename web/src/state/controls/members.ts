@@ -9,7 +9,7 @@ import { isFrozen, isLeader, leaderRow, replicaName, rowOf, rowsOf } from '../..
 import type { Action, Frame } from '../../engine/protocol/protocol';
 import { guard } from '../run/limits';
 import { act, actions, actionsShown, frame, lastMove, playback } from '../run/run';
-import { forgetChange, isHeadingFor, lastAsked, notifyFailure, report, watchChange } from './member-failures';
+import { noteAccepted, noteRefused, notifyFailure } from './member-failures';
 import {
   addToWaitingEdit,
   currentPartOf,
@@ -82,20 +82,18 @@ async function send({ action, edit: chosen, ask: whom }: MemberRequest): Promise
   const isEnough = action !== undefined && !chosen && (!isPending || isApart);
   const change = { ...(isEnough ? action : configurationOf(parts)), ...(whom && { ask: whom }) };
 
-  const earlier = lastAsked(now);
   const why = await act(change);
   if (why) return why.message;
 
   const { memberGoal } = lastMove.peek()!.after;
   const taken = actions.peek().at(-1)!;
   if (memberGoal?.refusal) {
-    forgetChange(taken);
+    noteRefused(taken);
     return `${memberGoal.refusal}.`;
   }
 
-  if (earlier && !isHeadingFor(earlier, now)) report(earlier, null);
+  if (memberGoal && !isApart) noteAccepted(taken, parts, now);
   if (isWaiting) endWaiting();
-  if (memberGoal && !isApart) watchChange(taken, parts, now);
   return null;
 }
 
