@@ -44,6 +44,9 @@ async function load(): Promise<PuzzleLimits | null> {
 /** How many requests are being followed. Meanwhile, the address stays the one that was asked for. */
 const following = signal(0);
 
+/** Counts the reader's clicks on a tab. Each cancels a request that still waits for the solver. */
+let tabChoices = 0;
+
 const ADDRESSES: Record<Part, string> = {
   draw: '#puzzles',
   practice: '#practice',
@@ -69,11 +72,12 @@ async function follow(request: PuzzleRequest | null): Promise<void> {
 }
 
 async function show(request: PuzzleRequest | null): Promise<void> {
+  const choicesBefore = tabChoices;
   const limits = await load();
   if (limits === null) return;
   // The logs of the last visit come first, so that Undo brings them back.
   await drawFirst();
-  if (request === null) return;
+  if (request === null || tabChoices !== choicesBefore) return;
   if (request.show === 'repair') return showRepair();
 
   leaveRepair();
@@ -141,6 +145,7 @@ export function Puzzles() {
   }, []);
   useEffect(() => effect(showAddress), []);
   const choose = (chosen: Part): void => {
+    tabChoices += 1;
     part.value = chosen;
     if (chosen === 'practice') void follow({ show: 'practice' });
   };

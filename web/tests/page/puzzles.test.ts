@@ -135,3 +135,21 @@ test('exams are printed without their answers and seed, and keys with them', asy
   expect(key).toMatch(/Seed 654321.*can win\./s);
   expect(key).toContain(`code ${/Code (\d{3})/.exec(exams)![1]!}, variant 2`);
 });
+
+test('a tab that is chosen while the solver loads stays open', async ({ visit }) => {
+  const she = await visit();
+  const shownAtClick = await she.page.evaluate(async () => {
+    location.hash = '#puzzles';
+
+    const findTab = () => document.querySelector<HTMLElement>('.puzzles input[value="exam"]');
+    while (!findTab()) await new Promise((resume) => setTimeout(resume));
+
+    const shown = document.querySelector('.puzzles')!.textContent;
+    findTab()!.click();
+    return shown;
+  });
+  expect(shownAtClick).toContain('Loading the solver');
+
+  await expect.poll(() => she.page.url()).toMatch(/#exam$/);
+  await button(she, 'Print answer keys').waitFor();
+});
