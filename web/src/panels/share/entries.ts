@@ -52,11 +52,19 @@ export class Entries {
   constructor(browser: Browser, runs: () => { stage: KeptRun; left: KeptRun[] }) {
     this.#browser = browser;
     this.#runs = runs;
+    this.#here = this.#readCurrent();
+  }
 
-    const { stage, left } = runs();
-    const { fragment, state } = browser.current();
+  /** The reader may have followed a link since the page has loaded. */
+  catchUp(): void {
+    this.#here = this.#readCurrent();
+  }
+
+  #readCurrent(): { index: number; place: Place } {
+    const { stage, left } = this.#runs();
+    const { fragment, state } = this.#browser.current();
     const index = state?.index ?? Math.max(0, ...left.map(({ home }) => home ?? 0)) + 1;
-    this.#here = { index, place: { fragment, kept: stage, view: state?.view, isHome: false } };
+    return { index, place: { fragment, kept: stage, view: state?.view, isHome: false } };
   }
 
   /** The index of the current entry. */

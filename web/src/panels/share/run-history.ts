@@ -100,6 +100,8 @@ export class RunHistory {
    * `prepare` runs before the address opens a part of the page.
    */
   async start(reason: 'new' | 'reload', coveredLink = '', prepare?: () => Promise<void>): Promise<void> {
+    this.#entries.catchUp();
+
     const { fragment, state } = this.#browser.current();
     const kind = this.#page.kindOf(fragment);
     const link = kind === 'link' ? fragment : coveredLink;

@@ -55,7 +55,8 @@ export class ModelTab {
     this.load('new');
   }
 
-  load(reason: 'new' | 'reload'): void {
+  /** `earlyLink` is followed before the page listens to the browser. */
+  load(reason: 'new' | 'reload', earlyLink?: string): void {
     this.work = [];
     this.#hasClicked = reason === 'new';
     this.#turn = Promise.resolve();
@@ -74,6 +75,7 @@ export class ModelTab {
       },
     };
     this.history = new RunHistory(browser, this.#page(), runsInText(this.stored));
+    if (earlyLink) this.entries[++this.position] = { fragment: earlyLink, state: null };
     void this.history.start(reason, this.#coveredLink);
   }
 

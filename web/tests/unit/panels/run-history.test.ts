@@ -248,6 +248,15 @@ test.for(['Back', 'a reload'])('after %s, Esc closes a view, and the address sho
   expect([...(await she.walks())]).toEqual(expect.arrayContaining([...she.made.keys()]));
 });
 
+test('a link that is followed while the page is still starting opens', async () => {
+  const tab = new ModelTab();
+  await tab.finishAll();
+
+  tab.load('new', '#learn');
+  await tab.finishAll();
+  expect([tab.view, tab.entries[tab.position]!.fragment]).toEqual(['#learn', '#learn']);
+});
+
 test('the entries of version 2.0 still open', async () => {
   const { tab, made } = await withFourRuns();
   for (const entry of tab.entries) {
