@@ -80,10 +80,16 @@ pub mod sample {
     use ::proptest::strategy::Strategy;
 
     /// One of `values`. An earlier one counts as simpler.
+    ///
+    /// # Panics
+    /// If there are none.
+    #[track_caller]
     pub fn select<T: Clone + Debug + 'static>(
         values: impl Into<Cow<'static, [T]>>,
     ) -> impl Strategy<Value = T> + Clone {
         let values = values.into();
+        assert!(!values.is_empty(), "select needs at least one value");
+
         (0..values.len() as u32).prop_map(move |nth| values[nth as usize].clone())
     }
 }
