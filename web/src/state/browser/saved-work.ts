@@ -3,6 +3,7 @@
  * tab has replaced, and components render again when any tab writes. What the browser refuses stays in memory.
  */
 import { batch, computed, effect, signal, untracked, type Signal } from '@preact/signals';
+import { askBeforeLeaving } from './leaving';
 import { writeStorage, readStorage } from './storage';
 import type { StoredKey } from './stored-keys';
 
@@ -144,9 +145,9 @@ if (typeof addEventListener === 'function') {
   // A frozen tab, or a page in the back/forward cache, misses storage events.
   addEventListener('pageshow', rereadWork);
   addEventListener('focus', rereadWork);
-
-  addEventListener('beforeunload', (event) => {
-    tryWrites(refused.peek());
-    if (keysAtRisk.peek().length > 0) event.preventDefault();
-  });
 }
+
+askBeforeLeaving(() => {
+  tryWrites(refused.peek());
+  return keysAtRisk.peek().length > 0;
+});

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { askBeforeLeaving } from '../../../src/state/browser/leaving';
 
@@ -17,4 +18,12 @@ test.for([true, false])('leaving asks in both ways if and only if work would be 
     isAtRisk,
     isAtRisk,
   ]);
+});
+
+test('no other file listens to beforeunload', () => {
+  const source = new URL('../../../src/', import.meta.url);
+  const files = globSync('**/*.{ts,tsx}', { cwd: source }).map((file) => file.replaceAll('\\', '/'));
+  const listens = (file: string) => readFileSync(new URL(file, source), 'utf8').includes("'beforeunload'");
+
+  expect(files.filter(listens)).toEqual(['state/browser/leaving.ts']);
 });
