@@ -8,6 +8,12 @@ import { test } from './browser';
 
 const SAVED = await readFile(new URL('../stored/raft-progress-2.0.json', import.meta.url), 'utf8');
 
+/** It has the same name, but another profile. */
+const SAVED_ELSEWHERE = await readFile(
+  new URL('../stored/raft-progress-profile.json', import.meta.url),
+  'utf8',
+);
+
 const dropsProgress = (page: Page, target: string, text = SAVED) =>
   new Person(page).dropsAll([['raft-progress-dana-fox.json', text]], page.locator(target));
 
@@ -126,7 +132,7 @@ async function doubleClicks(button: Locator, appears: Locator): Promise<void> {
   await appears.waitFor();
 
   const isCovered = await page.evaluate(
-    ([left, top]) => document.elementFromPoint(left!, top!)!.closest('.replica-card') === null,
+    ([left, top]) => document.elementFromPoint(left!, top!)!.closest('.replica-card, .working-as') === null,
     [x + width / 2, y + height / 2],
   );
   expect(isCovered).toBe(true);
@@ -184,6 +190,13 @@ test('switching the language stays in the chapter', async ({ open }) => {
   await expect.poll(() => page.locator('.contents [aria-current]').getAttribute('href')).toBe('#figure-8');
 });
 
+async function holdsEnter(button: Locator): Promise<void> {
+  const { keyboard } = button.page();
+  await button.focus();
+  for (let repeat = 0; repeat < 4; repeat++) await keyboard.down('Enter');
+  await keyboard.up('Enter');
+}
+
 test('neither a double click nor a held key resets the progress', async ({ open }) => {
   const page = await open({ at: '#learn' });
   const done = page.getByText('1 of 12 chapters done');
@@ -197,14 +210,60 @@ test('neither a double click nor a held key resets the progress', async ({ open 
   await reset.dblclick();
   await question.press('Escape');
 
-  await reset.focus();
-  for (let repeat = 0; repeat < 4; repeat++) await page.keyboard.down('Enter');
-  await page.keyboard.up('Enter');
+  await holdsEnter(reset);
   await question.waitFor();
   await done.waitFor();
 
   await question.click();
   await done.waitFor({ state: 'detached' });
+});
+
+const presses = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+/** Somebody without a name is working, and the browser has Dana Fox's work too. So each is worth a question. */
+async function besideDana(page: Page): Promise<void> {
+  await page.evaluate(() =>
+    localStorage.setItem('raft-playground.essay', '{"right":["copies.1"],"missed":{}}'),
+  );
+  await page.reload();
+  await page.locator('.learn').waitFor();
+  await new Person(page).canBegin();
+
+  await dropsProgress(page, '.learn');
+  await presses(page, 'No, keep them apart');
+  await page.getByText('Working as Dana Fox').waitFor();
+
+  await presses(page, 'Someone else?');
+  await presses(page, 'Open the work without a name');
+  await page.getByText('No name yet').waitFor();
+}
+
+test.for([
+  { slip: 'a double click', slips: doubleClicks },
+  { slip: 'a held key', slips: holdsEnter },
+])('$slip answers only one question about a file’s author', async ({ slips }, { open }) => {
+  const page = await open({ at: '#learn' });
+  await besideDana(page);
+
+  await dropsProgress(page, '.learn', SAVED_ELSEWHERE);
+  await page.getByText('already has work under the name “Dana Fox”').waitFor();
+  const secondQuestion = page.getByText('already has work without a name');
+  await slips(page.getByRole('button', { name: 'No, keep them apart' }), secondQuestion);
+
+  await expect.poll(() => secondQuestion.count()).toBe(1);
+});
+
+test('a double click answers only one question about a typed name', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await besideDana(page);
+
+  await presses(page, 'Add yours');
+  await page.getByLabel('Name or ID').fill('Dana Fox');
+  await presses(page, 'Save name');
+  const secondQuestion = page.getByText('This browser already has work. Is it yours?');
+  await doubleClicks(page.getByRole('button', { name: 'Another person' }), secondQuestion);
+
+  await expect.poll(() => secondQuestion.count()).toBe(1);
 });
 
 test('a chapter and “Write Raft” say whose work they show', async ({ open }) => {

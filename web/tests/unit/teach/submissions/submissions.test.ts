@@ -1,9 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import type { Judgement } from '../../../../src/engine/protocol/exercise-protocol';
 import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { unjudged, type Result } from '../../../../src/grading/results';
 import { rowsOf } from '../../../../src/grading/class/class-table/class-table';
 import { asCsv } from '../../../../src/grading/compare-results';
+import { setDebuggerLoader, type DebuggerParts } from '../../../../src/panels/programs';
 import { sortedBy } from '../../../../src/teach/class-table/table';
 import { judgeAll, CrashRetryQueue, type Submission } from '../../../../src/teach/submissions/judges';
 import { realCore } from '../../real-core';
@@ -202,6 +204,25 @@ describe('submissions are judged in parallel', () => {
     expect(found.filter(Boolean)).toHaveLength(2);
     expect(counts.ended).toBe(counts.spawned);
   });
+});
+
+test.for([
+  { name: 'Zoë Müller 4711', expected: { verdict: 'solved', score: 1, generated_for: 'Zoë Müller' } },
+  { name: 'Bo Marlin', expected: { verdict: 'wrong-seed', score: 0 } },
+])('a name in a file of code that is corrected to “$name” is checked', async ({ name, expected }) => {
+  // The debugger's judge knows only the name in `tag`.
+  const judgeOnPage = () => Promise.resolve(result('0.json', { studentName: 'Zoë Müller' }));
+  const parts: Partial<DebuggerParts> = { codeJudge: () => Promise.resolve({ judgeOnPage }) };
+  setDebuggerLoader(() => Promise.resolve({ parts: parts as DebuggerParts }));
+  vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
+
+  const code = readFileSync(new URL('../../../stored/programs/submission-js.json', import.meta.url), 'utf8');
+  const corrected = JSON.stringify({ ...(JSON.parse(code) as object), corrected_name: name });
+  const onJudged = vi.fn<(index: number, result: Result) => void>();
+  const judging = { salts: ['s'] as const, own: [], cancel: new AbortController().signal, judged: onJudged };
+  await judgeAll(submissions(corrected), judging, fakeJudges().spawn);
+
+  expect(onJudged.mock.calls).toMatchObject([[0, { ...expected, studentName: name }]]);
 });
 
 test('after a crash of the sandboxes each submission of code runs again alone, and only the culprit fails', async () => {
