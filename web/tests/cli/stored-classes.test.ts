@@ -1,8 +1,11 @@
 /** Classes that teachers have graded, with each version of the marks. `grades.test.ts` has a match of version 3. */
+import { cpSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import Papa from 'papaparse';
-import { expect, test } from 'vitest';
+import { globSync } from 'tinyglobby';
+import { describe, expect, test } from 'vitest';
 import { call } from '../command-line';
+import { inEmptyFolders, write } from './scratch';
 
 const stored = (path: string): string => fileURLToPath(new URL(`../stored/classes/${path}`, import.meta.url));
 
@@ -45,4 +48,71 @@ test('a private file with a history replaces the one from which it descends', as
 test('shards pass their marks on to merge', async () => {
   const shards = [1, 2].map((part) => stored(`marks-5/shard-${part}.jsonl`));
   expect(await totalsOf(['merge', ...shards, '--same-name', 'several'])).toEqual(NAMESAKES);
+});
+
+/**
+ * Dana Fox solved her puzzles as "Dana Fxo", and answered two questions that the teacher then replaced. Two students
+ * are called Wei Zhang. Both got credit for an answer that the key rejected, before the teacher corrected that key.
+ */
+describe('a class with corrections', () => {
+  inEmptyFolders();
+
+  const at = (name: string): string => stored(`corrections/${name}`);
+  const assignment = ['--exercise', at('assignment.json')];
+  const marks = ['--marks', at('marks.json')];
+
+  test('counts the puzzles of a corrected name, and the answers in files for earlier versions', async () => {
+    expect(await totalsOf(['verify', at('class/dana.zip'), ...assignment])).toEqual({ 'Dana Fox': '13' });
+  });
+
+  test('drops the credit for a question and for a task, because the key now accepts the answer', async () => {
+    expect(await totalsOf(['verify', at('class'), ...assignment, ...marks])).toMatchObject({
+      'Wei Zhang (wei-1.zip)': '5',
+      'Wei Zhang (wei-2.zip)': '7',
+    });
+  });
+
+  test.for([
+    // Only the tutorial tells the namesakes apart.
+    {
+      change: 'is sorted anew',
+      list: 'Name,Tutorial\nWei Zhang,Friday\nWei Zhang,Monday\nDana Fox,Monday',
+      grades: ['7', '5', '13'],
+    },
+    // Only their places do.
+    { change: 'loses a column', list: 'Name\nDana Fox\nWei Zhang\nWei Zhang', grades: ['13', '5', '7'] },
+  ])('finds the rows of matched namesakes in a list that $change', async ({ list, grades }) => {
+    write({ 'list.csv': list });
+    expect(await gradesInList(['verify', at('class'), ...assignment, ...marks])).toEqual(grades);
+  });
+
+  test('has a shard that holds back a total, if the name before the correction is a classmate’s', async () => {
+    write({ 'list.csv': 'Name\nDana Fox\nWei Zhang' });
+    expect(await gradesInList(['merge', at('shard.jsonl')])).toEqual(['13', '']);
+
+    write({ 'list.csv': 'Name\nDana Fox\nDana Fxo' });
+    expect(await gradesInList(['merge', at('shard.jsonl')])).toEqual(['', '']);
+  });
+
+  // The files are from before the key's correction, so only their last line shows whose upload they are for.
+  test('moves only the feedback for an upload that is graded again under another name', async () => {
+    cpSync(at('feedback'), 'feedback', { recursive: true });
+    await totalsOf(['verify', at('class/wei-1.zip'), ...assignment, '--feedback', 'feedback']);
+
+    expect(globSync('**/*.txt', { cwd: 'feedback' }).sort()).toEqual([
+      'dana-fox.feedback.txt',
+      'earlier/wei-zhang-row-3.feedback.1.txt',
+      'wei-zhang-row-4.feedback.txt',
+      'wei-zhang.feedback.txt',
+    ]);
+  });
+
+  /** The grades that the command enters into `list.csv`, from top to bottom. */
+  async function gradesInList(words: string[]): Promise<string[]> {
+    const { stdout, stderr } = await call([...words, '--roster', 'list.csv', '--grades', '-']);
+    expect(stdout, stderr).not.toBe('');
+
+    const { data } = Papa.parse<{ 'Week 8': string }>(stdout.trim(), { header: true });
+    return data.map((row) => row['Week 8']);
+  }
 });

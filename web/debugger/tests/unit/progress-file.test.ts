@@ -22,6 +22,7 @@ import {
   RELEASED,
   STOPPING_RUN,
   StudentBrowser,
+  textsIn,
   WHAT_IF,
 } from '../../../tests/unit/student-browser';
 import { openWithEditor } from './editor-tab';
@@ -1012,5 +1013,37 @@ describe('a step’s saved code', () => {
     expect(code).toBe('// from here');
     expect(page.tab.editor.rivalVersions.value).not.toBeNull();
     expect(page.tab.editor.worksOnStep(step)).toHaveLength(2);
+  });
+});
+
+/** Dana has dropped `classes/corrections/class/dana.zip` on a browser that never had the earlier questions. */
+describe('stored answers to replaced questions, and a corrected name, go into the next submission', () => {
+  async function expectSameSubmission({ tab }: Page): Promise<void> {
+    tab.switchAssignment(tab.storedAssignments().find(({ title }) => title === 'Week 8')!);
+
+    const files = textsIn((await tab.save())!).map((text) => JSON.parse(text) as unknown);
+    const withAnswer = (question: string, answer: string) => ({
+      answers: expect.arrayContaining([{ question, answer }]) as unknown,
+    });
+    expect(files).toMatchObject([
+      { tag: 'Dana Fxo', corrected_name: 'Dana Fox' },
+      withAnswer('who', 's2 s3'),
+      withAnswer('terms', '2'),
+      withAnswer('majority', '3'),
+    ]);
+  }
+
+  test('from the browser’s storage', async () => {
+    const storage = JSON.parse(storedText('browser-of-student-earlier-answers.json')) as Record<
+      string,
+      string
+    >;
+    await expectSameSubmission(await openLearn(storage));
+  });
+
+  test('from a progress file', async () => {
+    const page = await openLearn();
+    await page.open(storedText('raft-progress-earlier-answers.json'));
+    await expectSameSubmission(page);
   });
 });

@@ -205,7 +205,13 @@ test('a private file has the assignment and its salt', () => {
   });
 });
 
-type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10' | 'teacher-history';
+type Owner =
+  | 'student'
+  | 'teacher'
+  | 'learner-1.6'
+  | 'teacher-columns-1.10'
+  | 'teacher-grade-column'
+  | 'teacher-history';
 
 /** That person's localStorage. */
 const storedBy = (whose: Owner): [string, string][] =>
@@ -303,6 +309,30 @@ describe('browser storage', () => {
 
     setClassList('S.No,Name of the Student,Roll No\n1,Ann Lee,7001');
     expect(confirmedColumnsOf(candidates.value[0]!)).toBeUndefined();
+  });
+
+  test('restores the column that has an assignment’s grades, and its maximum', async () => {
+    comesBack('teacher-grade-column');
+    // The re-imported modules need a core of their own, which reads the list's numbers.
+    const loadAgain = await (await import('../real-core')).realCore();
+    loadAgain();
+
+    const { setClassList } = await import('../../../src/teach/submissions/class-list-state');
+    const { gradeColumn, outOfText } = await import('../../../src/teach/submissions/class-table-state');
+
+    // The list itself says neither, and the assignment has 13 points.
+    setClassList(stored('classes/corrections/list-graded.csv'));
+    expect(gradeColumn.value).toEqual({ index: 2, heading: 'Grade' });
+    expect(outOfText.value).toBe('26');
+  });
+
+  test('restores the credit and the matches among a teacher’s marks', async () => {
+    comesBack('teacher-grade-column');
+    const { marks } = await import('../../../src/teach/submissions/stored-marks');
+
+    const inFile = good(readMarksFile(stored('classes/corrections/marks.json')));
+    const expected = inFile.map((mark) => ({ ...mark, isInFile: false }));
+    expect(new Set(marks.value.values())).toEqual(new Set(expected));
   });
 
   test('restores test files', async () => {
