@@ -91,3 +91,17 @@ test('a fault has a row below the call that it has hit, and a command keeps its 
   await reads(she, /: at Say\("a`b`c"\), it fails\./);
   await expect.poll(() => cells(she, '.its-fault:nth-child(2)')).toEqual(["C1's “Deposit” is <b>slow</b>"]);
 });
+
+test('the fault in a test’s own link has a row between the two executions', async ({ visit }) => {
+  const she = await visit({ at: storedLink('machine-fault'), panels: '' });
+
+  await expect
+    .poll(() => cells(she, '.its-fault:nth-child(2)'))
+    .toEqual([expect.stringMatching(/^C1's .*Deposit\("ann", 5\).* takes effect, but its answer is lost/)]);
+  await expect
+    .poll(() => cells(she, ':first-child'))
+    .toEqual(expect.arrayContaining(['Deposit("ann", 5)', '5']));
+  await expect
+    .poll(() => cells(she, ':nth-child(3)'))
+    .toEqual(expect.arrayContaining(['Deposit("ann", 5)', '10']));
+});
