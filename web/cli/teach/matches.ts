@@ -147,15 +147,20 @@ export function waitingLines(classTable: ClassTable, classList: ClassList | null
   if (waiting.length === 0) return [];
 
   const wordFor = choiceWriter(classList);
-  const lines = waiting.flatMap(({ submitter, earned, candidates, hasClassmateName, caution }) => {
+  const lines = waiting.flatMap(({ submitter, earned, candidates, classmateName, caution }) => {
     const option = (student: string): string => `  --match ${quoted(`${handleOf(submitter)}=${student}`)}`;
     const typed = submitter.typed.map((name) => `“${name}”`).join(' and ') || 'nothing';
-    let cause = hasClassmateName ? ', which is another student’s name' : '';
+    let cause = '';
+    if (classmateName !== undefined) {
+      const earlier = submitter.typed.includes(classmateName) ? '' : ` after “${classmateName}”`;
+      cause = `${earlier}, which is another student’s name`;
+    }
     if (submitter.namesakes.length > 0) cause = ', and other uploads have the same name';
     const who = submitter.uploader ? nameOfSubmitter(submitter) : submitter.path;
 
     const options = candidates.map((one) => `${option(wordFor(one))}   for ${labelOfRecipient(one)}`);
-    if (options.length === 0) options.push(option(classList || !hasClassmateName ? 'STUDENT' : 'uploader'));
+    if (options.length === 0)
+      options.push(option(classList || classmateName === undefined ? 'STUDENT' : 'uploader'));
     if (caution) options.push(`  ${caution}`);
     return [`${who} (${earned} points, not entered) typed ${typed}${cause}:`, ...options];
   });

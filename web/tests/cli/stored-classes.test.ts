@@ -1,5 +1,5 @@
 /** Classes that teachers have graded, with each version of the marks. `grades.test.ts` has a match of version 3. */
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import Papa from 'papaparse';
 import { globSync } from 'tinyglobby';
@@ -92,6 +92,21 @@ describe('a class with corrections', () => {
 
     write({ 'list.csv': 'Name\nDana Fox\nDana Fxo' });
     expect(await gradesInList(['merge', at('shard.jsonl')])).toEqual(['', '']);
+  });
+
+  test('says that the classmate’s name is the one before the correction', async () => {
+    write({ 'list.csv': 'Name\nDana Fox\nDana Fxo' });
+    const { stderr } = await call(['merge', at('shard.jsonl'), '--roster', 'list.csv', '--grades', '-']);
+
+    expect(stderr).toContain('typed “Dana Fox” after “Dana Fxo”, which is another student’s name');
+  });
+
+  test('does not tell a student who saved once that the worse of several files counts', async () => {
+    await totalsOf(['verify', at('class/dana.zip'), ...assignment, '--feedback', 'feedback']);
+
+    const feedback = readFileSync('feedback/dana-fox.feedback.txt', 'utf8');
+    expect(feedback).toContain('You were graded on the version that you answered');
+    expect(feedback).not.toContain('files for this task');
   });
 
   // The files are from before the key's correction, so only their last line shows whose upload they are for.

@@ -176,10 +176,10 @@ export class Teacher {
     // Confirming a row can make its former work wait.
     for (let round = 0; round < 2; round++) {
       const waiting = this.#work().filter(({ waits }) => waits);
-      const choices = waiting.flatMap(({ submitter, hasClassmateName }): Chosen[] => {
+      const choices = waiting.flatMap(({ submitter, classmateName }): Chosen[] => {
         const senders = this.#sendersOf(submitter.files);
         if (this.#list) return [[submitter, this.#rowsOf(senders)]];
-        if (hasClassmateName) return [[submitter, 'uploader']];
+        if (classmateName !== undefined) return [[submitter, 'uploader']];
         return asOneStudent(
           submitter.namesakes.filter(({ files }) => this.#sendersOf(files)[0] === senders[0]),
         );

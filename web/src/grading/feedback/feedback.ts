@@ -11,6 +11,7 @@ import {
   type ClassTable,
   type Student,
 } from '../class/class-table/class-table';
+import { currentAnswersIn } from '../class/submissions/uploads';
 import type { Explanations } from '../explanations';
 import type { Result } from '../results';
 import { labeled, paragraph, type Block, type Feedback, type Section } from './blocks';
@@ -112,10 +113,11 @@ async function taskSection(
       ...labeled('Comment', counted.override.comment),
     );
   }
-  if (cell && cell.files.length > 1)
-    blocks.push(
-      ...paragraph(`You submitted ${cell.files.length} files for this task. ${ruleText(cell)}`, 'quiet'),
-    );
+
+  // The page adds files for a task's earlier versions by itself, and they never repeat an answer.
+  const fileCount = currentAnswersIn(cell?.files ?? []).length;
+  if (cell && fileCount > 1)
+    blocks.push(...paragraph(`You submitted ${fileCount} files for this task. ${ruleText(cell)}`, 'quiet'));
 
   const answered = await prepared?.asAnswered?.(result);
   blocks.push(...(answered?.text ?? prepared?.text ?? []));

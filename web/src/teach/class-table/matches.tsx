@@ -132,8 +132,15 @@ function MatchTable({ label, of, decide }: { label: string; of: readonly Matched
   );
 }
 
+function ClassmateName({ work: { submitter, classmateName } }: { work: MatchedWork }) {
+  if (classmateName === undefined) return null;
+
+  const earlier = submitter.typed.includes(classmateName) ? '' : `earlier “${classmateName}”, `;
+  return <small class="matches-warning">{earlier}another student’s name</small>;
+}
+
 function MatchRow({ work, decide }: ChoiceProps) {
-  const { submitter, waits, hasClassmateName, caution } = work;
+  const { submitter, waits, caution } = work;
   const { uploads } = submitter;
   const separate = (): void => decide(asDifferentStudents(uploads.map((upload) => ({ uploads: [upload] }))));
 
@@ -141,7 +148,7 @@ function MatchRow({ work, decide }: ChoiceProps) {
     <tr>
       <th scope="row">
         {submitter.typed.join(', ') || '–'}
-        {hasClassmateName ? <small class="matches-warning">another student’s name</small> : null}
+        <ClassmateName work={work} />
       </th>
       <td>
         {submitter.uploader?.name}
@@ -189,7 +196,7 @@ const rowOption = (work: MatchedWork, recipient: Recipient): Option => ({
 
 function Candidates({ work, decide }: ChoiceProps) {
   const options = work.candidates.map((one) => rowOption(work, one));
-  if (!classList.value && work.hasClassmateName)
+  if (!classList.value && work.classmateName !== undefined)
     options.push(optionFor(work, 'uploader', nameOfSubmitter(work.submitter)));
 
   return (

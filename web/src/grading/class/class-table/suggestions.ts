@@ -12,7 +12,8 @@ export interface MatchedWork {
   /** What the work earns in its row, or by itself. */
   earned: number;
   isByHand: boolean;
-  hasClassmateName: boolean;
+  /** A classmate's name that is in the files, or was before the student corrected it. */
+  classmateName: string | undefined;
   /** Whether its total waits for the teacher. */
   waits: boolean;
   candidates: Recipient[];
@@ -28,13 +29,14 @@ export function matchedWorkIn({ students }: ClassTable, hasList: boolean): Match
   return Array.from(bySubmitter, ([submitter, own]) => {
     const recipient = recipientOf(own);
     const isByHand = own[0]!.matchedByHand.includes(submitter.key);
-    const hasClassmateName = own.some(({ withClassmateName }) => withClassmateName.includes(submitter.key));
+    const borrowed = own.flatMap(({ withClassmateName }) => withClassmateName);
+    const classmateName = borrowed.find(({ key }) => key === submitter.key)?.name;
 
     const lacksRow = hasList && recipient === null && !isByHand;
-    const waits = hasClassmateName || lacksRow || submitter.namesakes.length > 0;
+    const waits = classmateName !== undefined || lacksRow || submitter.namesakes.length > 0;
     const candidates = recipient ? [recipient] : own[0]!.candidates;
     const { earned, caution, label } = own[0]!;
-    return { submitter, recipient, earned, isByHand, hasClassmateName, waits, candidates, caution, label };
+    return { submitter, recipient, earned, isByHand, classmateName, waits, candidates, caution, label };
   });
 }
 
@@ -50,7 +52,9 @@ export function singleSuggestions(all: readonly MatchedWork[]): [Submitter, Reci
   const byEntry = indexBy(singles, ({ candidates }) => candidates[0]!.entries);
 
   return singles
-    .filter(({ waits, hasClassmateName, caution }) => waits && !hasClassmateName && caution === undefined)
+    .filter(
+      ({ waits, classmateName, caution }) => waits && classmateName === undefined && caution === undefined,
+    )
     .filter(({ candidates }) => candidates[0]!.entries.every((entry) => byEntry.get(entry)!.length === 1))
     .map(({ submitter, candidates }) => [submitter, candidates[0]!]);
 }

@@ -102,7 +102,7 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
     if (named.length > 0 && !student.matchedByHand.includes(submitter.key)) {
       const text = `Uploaded work made under another student’s name, “${typed}”. The total stays blank until you confirm it.`;
       student.remarks.push({ kind: 'classmate’s name', text });
-      student.withClassmateName.push(submitter.key);
+      student.withClassmateName.push({ key: submitter.key, name: typed });
     } else if (named.length > 0) {
       remark(`another student’s name, “${typed}”.`);
     } else if (isOtherName(typed, people)) {
@@ -142,7 +142,7 @@ export function noteOtherNames(students: readonly Student[], platform: PlatformN
       kind: 'classmate’s name',
       text: `${text} The total stays blank until you confirm it.`,
     });
-    student.withClassmateName.push(submitter.key);
+    student.withClassmateName.push({ key: submitter.key, name: earlier });
   }
 
   for (const student of students) {

@@ -64,8 +64,8 @@ export interface UngradedStudent<File> {
   submitters: Submitter[];
   /** The keys of the submitters whose work the teacher has decided about. */
   matchedByHand: string[];
-  /** The keys of the submitters whose files have a classmate's name. The total waits for the teacher. */
-  withClassmateName: string[];
+  /** The submitters whose files have a classmate's name, by their keys. The total waits for the teacher. */
+  withClassmateName: { key: string; name: string }[];
   /** Set while this may be only part of a student's work. It then gets neither a total nor feedback. */
   mayBePart: boolean;
   /** Without an entry, the likeliest students or teams. */
