@@ -65,6 +65,22 @@ test('namesakes wait for one question, and a comment reaches only its student', 
   ]);
 });
 
+test('a total waits only if the name before a correction is a classmate’s, and says so', async ({ open }) => {
+  const stored = (name: string) =>
+    readFile(new URL(`../stored/classes/corrections/${name}`, import.meta.url));
+  const page = await open({ at: '#teach.hand-ins' });
+  await drop(page, 'assignment.json', await stored('assignment.json'));
+  await page.getByText(/^Assignment: Week 8/).waitFor();
+
+  await drop(page, 'dana.zip', await stored('class/dana.zip'));
+  await expect.poll(totals(page)).toEqual(['13']);
+
+  await drop(page, 'list.csv', 'Name\nDana Fox\nDana Fxo');
+  await expect
+    .poll(() => page.locator('.matches-warning').allInnerTexts())
+    .toEqual(['Corrected from “Dana Fxo”, another student’s name']);
+});
+
 test('two accounts swap rows, and the totals are scaled to the maximum in the field', async ({ open }) => {
   const page = await open({ at: '#teach.hand-ins' });
   await drop(page, 'homework.private.json', privateFile(['first']));

@@ -135,7 +135,7 @@ function MatchTable({ label, of, decide }: { label: string; of: readonly Matched
 function ClassmateName({ work: { submitter, classmateName } }: { work: MatchedWork }) {
   if (classmateName === undefined) return null;
 
-  const earlier = submitter.typed.includes(classmateName) ? '' : `earlier “${classmateName}”, `;
+  const earlier = submitter.typed.includes(classmateName) ? '' : `Corrected from “${classmateName}”, `;
   return <small class="matches-warning">{earlier}another student’s name</small>;
 }
 
